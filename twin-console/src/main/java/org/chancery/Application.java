@@ -70,7 +70,6 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/workbench.css")
 public class Application implements AppShellConfigurator {
 
-
     @Override
     public void configurePage(AppShellSettings settings) {
         settings.addFavIcon("icon", "console/mark.svg", "any");
@@ -83,7 +82,10 @@ public class Application implements AppShellConfigurator {
     static SpringApplication node() {
         SpringApplication application = new SpringApplication();
         application.addListeners(
-                new StartupDiagnostics.DemoLoopbackCheck(), new StartupDiagnostics.PortCheck(), new CitySettingsStore(), new NodeRoleSelector());
+                new StartupDiagnostics.DemoLoopbackCheck(),
+                new StartupDiagnostics.PortCheck(),
+                new CitySettingsStore(),
+                new NodeRoleSelector());
         return application;
     }
 
@@ -94,8 +96,10 @@ public class Application implements AppShellConfigurator {
             ChanceryProperties properties =
                     Binder.get(event.getEnvironment()).bindOrCreate("chancery", ChanceryProperties.class);
             event.getSpringApplication()
-                    .addPrimarySources(
-                            List.of(LogOnlyConfiguration.appliesTo(properties) ? LogOnlyConfiguration.class : Application.class));
+                    .addPrimarySources(List.of(
+                            LogOnlyConfiguration.appliesTo(properties)
+                                    ? LogOnlyConfiguration.class
+                                    : Application.class));
         }
     }
 

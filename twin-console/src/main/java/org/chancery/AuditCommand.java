@@ -93,7 +93,9 @@ public final class AuditCommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return fail(e.toString());
-        } catch (IOException | RuntimeException | Error failure) { // if uncaught, the exit code would be 1, which means "differs"
+        } catch (IOException
+                | RuntimeException
+                | Error failure) { // if uncaught, the exit code would be 1, which means "differs"
             return fail(StartupDiagnostics.describe(failure).orElseGet(failure::toString));
         }
     }

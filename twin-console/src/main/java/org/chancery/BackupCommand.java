@@ -69,8 +69,8 @@ public final class BackupCommand {
             if (arguments.getFirst().equals("backup")) {
                 printResult(createBackup(backup, properties, subjectKeys), properties, subjectKeys);
             } else {
-                LedgerBackup.RestoreOptions options =
-                        new LedgerBackup.RestoreOptions(arguments.get(5).equals("alone"), subjectKeys, optionalPath(arguments.get(4)));
+                LedgerBackup.RestoreOptions options = new LedgerBackup.RestoreOptions(
+                        arguments.get(5).equals("alone"), subjectKeys, optionalPath(arguments.get(4)));
                 LedgerNodeConfig config = NodeConfiguration.ledgerNodeConfig(properties.data(), properties);
                 printResult(LedgerBackup.restore(backup, config, options), properties);
             }
@@ -90,7 +90,8 @@ public final class BackupCommand {
     static class Settings {}
 
     /** A backup needs running voters, so the voters of a stopped node are started temporarily. */
-    private LedgerBackup.BackupResult createBackup(Path backup, ChanceryProperties properties, Optional<Path> subjectKeys) throws IOException {
+    private LedgerBackup.BackupResult createBackup(
+            Path backup, ChanceryProperties properties, Optional<Path> subjectKeys) throws IOException {
         LedgerNodeConfig config = NodeConfiguration.ledgerNodeConfig(properties.data(), properties);
         if (!Files.isDirectory(properties.data()) || !LedgerNode.isInitialized(config)) {
             throw new IOException(message("no-ledger", properties.data()));
@@ -115,7 +116,8 @@ public final class BackupCommand {
                 .collect(Collectors.joining());
     }
 
-    private void printResult(LedgerBackup.BackupResult result, ChanceryProperties properties, Optional<Path> subjectKeys) {
+    private void printResult(
+            LedgerBackup.BackupResult result, ChanceryProperties properties, Optional<Path> subjectKeys) {
         out.println(message(
                 "made",
                 result.checkpoint().head().size(),
@@ -125,7 +127,9 @@ public final class BackupCommand {
         if (result.skippedEntries() > 0) {
             out.println(message("made.left-out", result.skippedEntries()));
         }
-        out.println(subjectKeys.map(file -> message("made.person-keys", file)).orElseGet(() -> message("made.no-person-keys")));
+        out.println(subjectKeys
+                .map(file -> message("made.person-keys", file))
+                .orElseGet(() -> message("made.no-person-keys")));
         if (result.keysUnconfirmed()) {
             out.println(message("made.doubtful-keys"));
         }

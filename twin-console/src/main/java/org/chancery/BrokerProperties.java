@@ -48,7 +48,8 @@ public record BrokerProperties(
         Optional<Path> certificateFile = Optional.ofNullable(certificate);
         return new IngestConfig(
                 external
-                        ? new IngestConfig.External(host, port == 0 ? MQTT_TLS_PORT : port, certificateFile, user, passwordFile)
+                        ? new IngestConfig.External(
+                                host, port == 0 ? MQTT_TLS_PORT : port, certificateFile, user, passwordFile)
                         : new IngestConfig.Embedded(
                                 host, port, certificateFile.map(chain -> new IngestConfig.Identity(chain, key))),
                 skew,

@@ -34,7 +34,8 @@ record CalendarSignatures(Path data) {
         }
         String note = note(CalendarFile.read(file));
         StringBuilder lines = new StringBuilder();
-        officers.forEach(officer -> lines.append(CalendarFile.SIGNATURE_PREFIX + OfficerSignatures.sign(officer, note) + "\n"));
+        officers.forEach(
+                officer -> lines.append(CalendarFile.SIGNATURE_PREFIX + OfficerSignatures.sign(officer, note) + "\n"));
         Files.writeString(file, lines, StandardOpenOption.APPEND);
         return CalendarFile.read(file);
     }

@@ -1,8 +1,8 @@
 package org.chancery;
 
 import java.time.Clock;
-import org.chancery.console.security.UserAccount;
 import org.chancery.console.security.AccountStore;
+import org.chancery.console.security.UserAccount;
 import org.chancery.engine.Engine;
 import org.chancery.twin.NgsiService;
 import org.chancery.twin.SimulatedCity;
@@ -30,7 +30,8 @@ class CityConfiguration {
         TwinConfig config = new TwinConfig(folder.path().resolve("twin"), clock)
                 .withIngest(broker.toIngestConfig())
                 .withNotificationPolicy(new NgsiService.NotificationPolicy(
-                        city.notifyHosts(), person -> accounts.findByPersonId(person).map(UserAccount::actor)))
+                        city.notifyHosts(),
+                        person -> accounts.findByPersonId(person).map(UserAccount::actor)))
                 .withZone(office.zone());
         if (city.simulated()) {
             config = config.withSimulation(new SimulatedCity.Setup(city.seed(), city.sensors(), true, true));

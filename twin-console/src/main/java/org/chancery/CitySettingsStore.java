@@ -29,10 +29,9 @@ final class CitySettingsStore implements ApplicationListener<ApplicationEnvironm
     static final class SimulationNotAllowedException extends RuntimeException {
 
         private SimulationNotAllowedException() {
-            super(
-                    "A simulated city is for demonstrations: its readings and cases would stay in a production ledger for"
-                            + " ever. Nothing was started or changed. Leave out --city (chancery.city.simulated) and set"
-                            + " chancery.city.enabled alone for real devices, or start with the demo profile.");
+            super("A simulated city is for demonstrations: its readings and cases would stay in a production ledger for"
+                    + " ever. Nothing was started or changed. Leave out --city (chancery.city.simulated) and set"
+                    + " chancery.city.enabled alone for real devices, or start with the demo profile.");
         }
     }
 

@@ -58,8 +58,8 @@ public final class ClusterCommand {
                             arguments[3])
                     .run();
         } catch (RuntimeException | IOException failure) {
-            System.err.println(
-                    "chancery: " + StartupDiagnostics.describe(failure).orElseGet(() -> String.valueOf(failure.getMessage())));
+            System.err.println("chancery: "
+                    + StartupDiagnostics.describe(failure).orElseGet(() -> String.valueOf(failure.getMessage())));
             System.exit(1);
         }
     }
@@ -137,9 +137,12 @@ public final class ClusterCommand {
             specs.add(new ClusterSetup.NodeSpec(node, "127.0.0.1", raft));
         }
         if (profile.equals("demo")) {
-            DemoAccounts.createMissing(new AccountStore(nodeDirectory(1)), Argon2PasswordEncoder.defaultsForSpringSecurity_v5_8());
+            DemoAccounts.createMissing(
+                    new AccountStore(nodeDirectory(1)), Argon2PasswordEncoder.defaultsForSpringSecurity_v5_8());
             for (int i = 2; i <= nodes; i++) {
-                Files.copy(nodeDirectory(1).resolve(ACCOUNTS), nodeDirectory(i).resolve(ACCOUNTS)); // preserves permissions
+                Files.copy(
+                        nodeDirectory(1).resolve(ACCOUNTS),
+                        nodeDirectory(i).resolve(ACCOUNTS)); // preserves permissions
             }
         }
         ClusterSetup.bootstrap(System.getenv().getOrDefault("CHANCERY_ORIGIN", ORIGIN), specs, signingConfig());
@@ -150,8 +153,8 @@ public final class ClusterCommand {
         String additional = System.getenv().getOrDefault("CHANCERY_SIGNATURES_FURTHER", "");
         Set<SigningConfig.Algorithm> algorithms = Stream.of(additional.split("[, ]+"))
                 .filter(name -> !name.isBlank())
-                .map(name ->
-                        SigningConfig.Algorithm.valueOf(name.toUpperCase(Locale.ROOT).replace("-", "")))
+                .map(name -> SigningConfig.Algorithm.valueOf(
+                        name.toUpperCase(Locale.ROOT).replace("-", "")))
                 .collect(Collectors.toSet());
         return new SigningConfig(algorithms, Optional.empty());
     }

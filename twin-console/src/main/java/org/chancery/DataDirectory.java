@@ -29,23 +29,24 @@ public final class DataDirectory implements AutoCloseable {
     /** Thrown if another process holds the lock. */
     public static final class InUseException extends RuntimeException {
 
-
         InUseException(Path directory) {
-            super("The data directory " + directory + " is in use by another process; stop that one or choose another with"
-                    + " --data.");
+            super("The data directory " + directory
+                    + " is in use by another process; stop that one or choose another with" + " --data.");
         }
     }
 
     /** Thrown if the directory cannot be created or written, or is accessible to other users. */
     public static final class UnusableException extends RuntimeException {
 
-
         UnusableException(Path directory, IOException cause) {
             this(directory, reason(cause), cause);
         }
 
         private UnusableException(Path directory, String reason, Throwable cause) {
-            super("The data directory " + directory + " cannot be used: " + reason + ". Nothing was started or changed.", cause);
+            super(
+                    "The data directory " + directory + " cannot be used: " + reason
+                            + ". Nothing was started or changed.",
+                    cause);
         }
     }
 
@@ -99,8 +100,8 @@ public final class DataDirectory implements AutoCloseable {
         if (!unsafe.isEmpty()) {
             throw new UnusableException(
                     path,
-                    "it holds keys, but other users on this machine can access or change it; run 'chmod 700 "
-                            + path + "' and start again",
+                    "it holds keys, but other users on this machine can access or change it; run 'chmod 700 " + path
+                            + "' and start again",
                     null);
         }
     }
@@ -114,7 +115,8 @@ public final class DataDirectory implements AutoCloseable {
             case AccessDeniedException denied ->
                 "this user may not read or write " + denied.getFile()
                         + "; grant access, or choose another directory with --data";
-            case FileAlreadyExistsException taken -> taken.getFile() + " is not a directory; choose another with --data";
+            case FileAlreadyExistsException taken ->
+                taken.getFile() + " is not a directory; choose another with --data";
             case NotDirectoryException file -> file.getFile() + " is not a directory; choose another with --data";
             default -> failure.getMessage() + "; fix this, or choose another directory with --data";
         };

@@ -7,8 +7,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.console.security.UserAccount;
 import org.chancery.console.security.AccountStore;
+import org.chancery.console.security.UserAccount;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 
@@ -43,7 +43,8 @@ enum DataDirectoryMode {
      */
     static void checkOrInitialize(Path directory, DataDirectoryMode requested, AccountStore accounts) {
         Optional<DataDirectoryMode> stored = read(directory);
-        DataDirectoryMode found = stored.orElseGet(() -> inferFromAccounts(accounts).orElse(requested));
+        DataDirectoryMode found =
+                stored.orElseGet(() -> inferFromAccounts(accounts).orElse(requested));
         if (requested == DEMO) {
             accounts.all().stream()
                     .filter(account -> !account.demo())

@@ -85,7 +85,11 @@ final class DevLoadBalancer implements AutoCloseable {
     private boolean isReady(int node) {
         URI readiness = URI.create("http://127.0.0.1:" + nodes.get(node).port() + "/actuator/health/readiness");
         try {
-            return http.send(HttpRequest.newBuilder(readiness).timeout(RESPONSE_TIMEOUT).build(), BodyHandlers.discarding())
+            return http.send(
+                                    HttpRequest.newBuilder(readiness)
+                                            .timeout(RESPONSE_TIMEOUT)
+                                            .build(),
+                                    BodyHandlers.discarding())
                             .statusCode()
                     == HttpURLConnection.HTTP_OK;
         } catch (IOException | InterruptedException unreachable) {

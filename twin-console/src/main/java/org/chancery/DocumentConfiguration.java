@@ -1,13 +1,13 @@
 package org.chancery;
 
 import java.util.Optional;
+import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.security.AccountStore;
 import org.chancery.console.security.DisplayNameResolver;
-import org.chancery.console.documents.DocumentPanelFactory;
-import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.DocumentPolicy;
 import org.chancery.engine.Engine;
 import org.chancery.engine.VirusScanner;

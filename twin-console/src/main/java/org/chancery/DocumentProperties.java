@@ -3,9 +3,9 @@ package org.chancery;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.UploadQuota;
 import org.chancery.engine.DocumentPolicy;
 import org.chancery.engine.DocumentService;
+import org.chancery.engine.UploadQuota;
 import org.chancery.engine.VirusScanner;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -38,10 +38,9 @@ record DocumentProperties(
 
     /** @param customScanner a custom scanner bean, which replaces the daemon */
     DocumentPolicy toRules(Optional<VirusScanner> customScanner) {
-        Optional<VirusScanner> scanner =
-                customScanner.or(() -> clamd.isBlank() ? Optional.empty() : Optional.of(ClamAvScanner.of(clamd, scanPatience)));
+        Optional<VirusScanner> scanner = customScanner.or(
+                () -> clamd.isBlank() ? Optional.empty() : Optional.of(ClamAvScanner.of(clamd, scanPatience)));
         UploadQuota quota = new UploadQuota(perApplicant.toBytes(), draftsPerHour, commentsPerHour);
-        return new DocumentPolicy(
-                Math.clamp(largest.toBytes(), 0, Integer.MAX_VALUE), perCase, types, scanner, quota);
+        return new DocumentPolicy(Math.clamp(largest.toBytes(), 0, Integer.MAX_VALUE), perCase, types, scanner, quota);
     }
 }

@@ -44,7 +44,9 @@ public final class JoinCommand {
     int run(List<String> arguments, Duration timeout) {
         Path data = Path.of(arguments.getFirst());
         try (DataDirectory directory = DataDirectory.acquire(data)) {
-            PendingJoin join = arguments.size() == 1 ? ClusterSetup.renew(directory.path()) : startJoin(directory.path(), arguments);
+            PendingJoin join = arguments.size() == 1
+                    ? ClusterSetup.renew(directory.path())
+                    : startJoin(directory.path(), arguments);
             out.println(message("line", join.change(), join.fingerprint()));
             if (join.await(timeout)) {
                 out.println(message("ready", data));
@@ -54,8 +56,8 @@ public final class JoinCommand {
         } catch (DataDirectory.InUseException running) {
             err.println("chancery: " + message("running", data));
         } catch (IOException | RuntimeException failure) {
-            err.println(
-                    "chancery: " + StartupDiagnostics.describe(failure).orElseGet(() -> String.valueOf(failure.getMessage())));
+            err.println("chancery: "
+                    + StartupDiagnostics.describe(failure).orElseGet(() -> String.valueOf(failure.getMessage())));
         }
         return EXIT_FAILED;
     }

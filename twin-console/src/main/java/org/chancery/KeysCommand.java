@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.SigningConfig;
-import org.chancery.rules.InvalidCalendarException;
 import org.chancery.rules.CalendarFile;
+import org.chancery.rules.InvalidCalendarException;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -82,7 +82,10 @@ public final class KeysCommand {
                     .filter(each -> !each.startsWith("--chancery."))
                     .toList());
             if (options.action.equals("officer")) {
-                print("officer", LogKeyAdmin.loadOrCreateOfficerKey(options.officers.getFirst()), data.resolve("officers.vkey"));
+                print(
+                        "officer",
+                        LogKeyAdmin.loadOrCreateOfficerKey(options.officers.getFirst()),
+                        data.resolve("officers.vkey"));
                 return EXIT_OK;
             }
             String[] settings = Stream.concat(
@@ -115,7 +118,11 @@ public final class KeysCommand {
         }
         try {
             CalendarFile file = CalendarSignatures.sign(Path.of(args.getFirst()), officers);
-            print("done.calendar", file.hash(), new CalendarSignatures(data).countSigners(file), CalendarSignatures.REQUIRED_SIGNERS);
+            print(
+                    "done.calendar",
+                    file.hash(),
+                    new CalendarSignatures(data).countSigners(file),
+                    CalendarSignatures.REQUIRED_SIGNERS);
             return EXIT_OK;
         } catch (InvalidCalendarException | UncheckedIOException e) {
             err.println("chancery: " + message("no-calendar", e.getMessage()));
@@ -131,13 +138,17 @@ public final class KeysCommand {
         LedgerNodeConfig config = NodeConfiguration.ledgerNodeConfig(properties.data(), properties);
         try (DataDirectory directory = DataDirectory.acquire(properties.data())) {
             if (options.action.equals("rebuild")) {
-                printRebuildResult(LogKeyAdmin.rebuildHistory(config), directory.path().resolve("log.keys"));
+                printRebuildResult(
+                        LogKeyAdmin.rebuildHistory(config), directory.path().resolve("log.keys"));
                 return EXIT_OK;
             }
             LogKeyAdmin.ChangeResult change = execute(config, options);
             String entries = join(change.entries());
             print("done." + options.action, entries, change.key());
-            print(options.nextStepsKey(), directory.path().resolve("log.vkey"), directory.path().resolve("log.keys"));
+            print(
+                    options.nextStepsKey(),
+                    directory.path().resolve("log.vkey"),
+                    directory.path().resolve("log.keys"));
             if (options.line instanceof LogKeyAdmin.KeySlot.InToken(String label)) {
                 print("next.token", label);
             }
@@ -158,10 +169,12 @@ public final class KeysCommand {
 
     private static LogKeyAdmin.ChangeResult execute(LedgerNodeConfig config, Options options) {
         Clock clock = Clock.systemUTC();
-        if (options.line instanceof LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm line) && options.action.equals("begin")) {
+        if (options.line instanceof LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm line)
+                && options.action.equals("begin")) {
             return LogKeyAdmin.addAlgorithm(config, line, options.officers, clock);
         }
-        if (options.line instanceof LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm line) && options.action.equals("end")) {
+        if (options.line instanceof LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm line)
+                && options.action.equals("end")) {
             return LogKeyAdmin.removeAlgorithm(config, line, options.officers, clock);
         }
         LogKeyAdmin.Reason reason = switch (options.action) {
@@ -219,7 +232,8 @@ public final class KeysCommand {
                         Optional.empty());
             }
             if (action.equals("rebuild") && args.size() == 1) {
-                return new Options(action, new LogKeyAdmin.KeySlot.Primary(), List.of(), Optional.empty(), Optional.empty());
+                return new Options(
+                        action, new LogKeyAdmin.KeySlot.Primary(), List.of(), Optional.empty(), Optional.empty());
             }
             boolean changesAlgorithms = action.equals("begin") || action.equals("end");
             if (!changesAlgorithms && !List.of("rotate", "lost", "stolen").contains(action)) {

@@ -63,7 +63,8 @@ record LocalConsoleClient(String scheme, Supplier<String> address, HttpClient cl
         private void check(X509Certificate[] chain) throws CertificateException {
             try {
                 if (keyStore.get().getCertificateAlias(chain[0]) == null) {
-                    throw new CertificateException("the server at this node's address presented a different certificate");
+                    throw new CertificateException(
+                            "the server at this node's address presented a different certificate");
                 }
             } catch (GeneralSecurityException e) {
                 throw new CertificateException(e);

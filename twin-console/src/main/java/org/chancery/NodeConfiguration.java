@@ -24,21 +24,21 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineRestEndpoint;
 import org.chancery.engine.NotificationChannel;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.ShardedEngine;
 import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.ShardedEngine;
 import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.NodeSigningKey;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.NodeSigningKey;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.processes.city.CityServiceBundles;
-import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.evl.ServiceRatingBundle;
-import org.chancery.rules.InvalidCalendarException;
 import org.chancery.rules.HolidayCalendar;
+import org.chancery.rules.InvalidCalendarException;
 import org.chancery.rules.LegalClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,7 +75,8 @@ class NodeConfiguration {
     static DataDirectory dataFolder(ChanceryProperties properties, Environment environment) throws IOException {
         DataDirectory directory = DataDirectory.acquire(properties.data());
         try {
-            DataDirectoryMode.checkOrInitialize(directory.path(), DataDirectoryMode.of(environment), new AccountStore(directory.path()));
+            DataDirectoryMode.checkOrInitialize(
+                    directory.path(), DataDirectoryMode.of(environment), new AccountStore(directory.path()));
             return directory;
         } catch (RuntimeException rejected) {
             directory.close();
@@ -198,11 +199,18 @@ class NodeConfiguration {
                             + " add the next year's file (docs/how-to/manage-calendars.md) and restart",
                     calendar.lastDay());
         }
-        List<ServiceBundle> services = new ArrayList<>(List.of(ServiceRatingBundle.bundle(legal), BusinessRegistrationBundle.bundle(legal)));
+        List<ServiceBundle> services =
+                new ArrayList<>(List.of(ServiceRatingBundle.bundle(legal), BusinessRegistrationBundle.bundle(legal)));
         if (city) {
             services.addAll(CityServiceBundles.bundles(legal));
         }
-        return new EngineConfig("engine-1", database(properties), clock, services, BusinessRegistrationChecks.all(clock, legal), true)
+        return new EngineConfig(
+                        "engine-1",
+                        database(properties),
+                        clock,
+                        services,
+                        BusinessRegistrationChecks.all(clock, legal),
+                        true)
                 .withDataDirectory(properties.data().resolve("engine"))
                 .withDirectDeployment(properties.directDeployment());
     }
@@ -216,7 +224,8 @@ class NodeConfiguration {
             return HolidayCalendar.china();
         }
         try {
-            return HolidayCalendar.china().withOverrides(directory, new CalendarSignatures(properties.data())::isApproved);
+            return HolidayCalendar.china()
+                    .withOverrides(directory, new CalendarSignatures(properties.data())::isApproved);
         } catch (InvalidCalendarException | UncheckedIOException e) {
             throw new CalendarLoadException(e);
         }
@@ -279,7 +288,11 @@ class NodeConfiguration {
     @Bean
     @Conditional(ClusterCondition.class)
     FilterRegistrationBean<Filter> engineRestRelay(
-            Engine engine, ShardRegistry shards, Environment environment, ServerProperties server, SslBundles certificates) {
+            Engine engine,
+            ShardRegistry shards,
+            Environment environment,
+            ServerProperties server,
+            SslBundles certificates) {
         LocalConsoleClient localClient = LocalConsoleClient.of(
                 server.getSsl(),
                 certificates,
@@ -310,7 +323,8 @@ class NodeConfiguration {
         return switch (settings.kind()) {
             case H2 ->
                 new EngineConfig.Database.H2(properties.data().resolve("engine").resolve("h2"));
-            case POSTGRES -> new EngineConfig.Database.Postgres(settings.url(), settings.user(), readPassword(settings));
+            case POSTGRES ->
+                new EngineConfig.Database.Postgres(settings.url(), settings.user(), readPassword(settings));
         };
     }
 

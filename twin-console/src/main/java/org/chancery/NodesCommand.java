@@ -44,7 +44,8 @@ public final class NodesCommand {
             return 1;
         }
         NodeApiClient node = new NodeApiClient(arguments.getFirst(), terminal);
-        return node.runAs(arguments.get(1), () -> execute(node, arguments.get(2), arguments.subList(3, arguments.size())));
+        return node.runAs(
+                arguments.get(1), () -> execute(node, arguments.get(2), arguments.subList(3, arguments.size())));
     }
 
     private int execute(NodeApiClient node, String order, List<String> args)
@@ -82,7 +83,8 @@ public final class NodesCommand {
                             node.path("address").asString(),
                             message(node.path("votes").asBoolean() ? "votes" : "joining"),
                             node.path("fingerprint").asString(),
-                            message(NodeRole.valueOf(node.path("role").asString()).label())));
+                            message(NodeRole.valueOf(node.path("role").asString())
+                                    .label())));
         }
         JsonNode version = overview.path("version");
         terminal.out()

@@ -1,8 +1,8 @@
 package org.chancery;
 
 import org.chancery.console.notifications.MailChannel;
-import org.chancery.console.notifications.SmtpProperties;
 import org.chancery.console.notifications.NotificationFormatter;
+import org.chancery.console.notifications.SmtpProperties;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.NotificationChannel;

@@ -12,12 +12,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.ShardedEngine;
 import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.ShardedEngine;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.SubjectKeyStore;
 
 /**
  * A shard whose voters are running but whose engine is not, for commands that inspect its database.
@@ -33,12 +33,13 @@ record OfflineShard(String name, Ledger ledger, EngineConfig config, SubjectKeyS
      *
      * @param timeout the quorum timeout for each shard name
      */
-    static List<OfflineShard> openAll(LedgerNode ledgerNode, ChanceryProperties properties, Function<String, Duration> timeout)
+    static List<OfflineShard> openAll(
+            LedgerNode ledgerNode, ChanceryProperties properties, Function<String, Duration> timeout)
             throws InterruptedException {
         Ledger main = ledgerNode.ledger();
         boolean caughtUp = LedgerCatchUp.await(main, timeout.apply(ShardRegistry.MAIN));
-        OfflineShard first =
-                new OfflineShard(ShardRegistry.MAIN, main, config(properties, main), ledgerNode.subjectKeys(), caughtUp);
+        OfflineShard first = new OfflineShard(
+                ShardRegistry.MAIN, main, config(properties, main), ledgerNode.subjectKeys(), caughtUp);
         List<Callable<OfflineShard>> others = sideShardNames(main.sideLedgers()).stream()
                 .<Callable<OfflineShard>>map(name -> () -> first.openSideShard(name, timeout.apply(name)))
                 .toList();

@@ -1,10 +1,10 @@
 package org.chancery;
 
-import org.chancery.console.security.UserAccount;
-import org.chancery.console.security.AccountStore;
-import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.organisation.OrganisationViewContext;
 import org.chancery.console.organisation.StaffSynchronizer;
+import org.chancery.console.security.AccountStore;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.UserAccount;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.Engine;
@@ -18,7 +18,8 @@ import org.springframework.core.env.Profiles;
 class OrganisationConfiguration {
 
     @Bean
-    OrganisationViewContext dutyScreens(Engine engine, ErrorMessages refusals, DisplayNameResolver people, MessageBundles texts) {
+    OrganisationViewContext dutyScreens(
+            Engine engine, ErrorMessages refusals, DisplayNameResolver people, MessageBundles texts) {
         return new OrganisationViewContext(engine.backOffice().organisation(), refusals, people, texts);
     }
 

@@ -1,10 +1,10 @@
 package org.chancery;
 
-import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.batches.ProcessAdminContext;
-import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.Engine;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -14,7 +14,12 @@ import org.springframework.context.annotation.Configuration;
 class ProcessAdminConfiguration {
 
     @Bean
-    ProcessAdminContext workshop(Engine engine, ModelTextCache texts, ErrorMessages refusals, DisplayNameResolver people, DateTimeFormats time) {
+    ProcessAdminContext workshop(
+            Engine engine,
+            ModelTextCache texts,
+            ErrorMessages refusals,
+            DisplayNameResolver people,
+            DateTimeFormats time) {
         return new ProcessAdminContext(engine, texts, refusals, people, time);
     }
 }

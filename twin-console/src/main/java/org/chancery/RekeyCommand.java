@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.IncompleteKeyRotationException;
+import org.chancery.ledger.LedgerNode;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -59,7 +59,8 @@ public final class RekeyCommand {
                         .run("--chancery.data=" + data);
                 DataDirectory directory = DataDirectory.acquire(Path.of(data))) {
             ChanceryProperties properties = context.getBean(ChanceryProperties.class);
-            String generation = LedgerNode.rotateGroupKey(NodeConfiguration.ledgerNodeConfig(directory.path(), properties), lost);
+            String generation =
+                    LedgerNode.rotateGroupKey(NodeConfiguration.ledgerNodeConfig(directory.path(), properties), lost);
             out.println(message("renewed", generation));
             lost.forEach(voter -> out.println(message("replaced", voter)));
             if (!lost.isEmpty()) { // each voter's directory also holds the log key and the subject keys
@@ -69,10 +70,14 @@ public final class RekeyCommand {
         } catch (DataDirectory.InUseException running) {
             return reportUnchanged(message("running", data));
         } catch (IncompleteKeyRotationException incomplete) {
-            incomplete.replaced().stream().sorted().forEach(voter -> err.println(message("broken-off.replaced", voter)));
+            incomplete.replaced().stream()
+                    .sorted()
+                    .forEach(voter -> err.println(message("broken-off.replaced", voter)));
             return reportIncomplete(incomplete.getMessage());
         } catch (IOException | RuntimeException failure) {
-            return StartupDiagnostics.describe(failure).map(this::reportUnchanged).orElseGet(() -> reportIncomplete(failure.toString()));
+            return StartupDiagnostics.describe(failure)
+                    .map(this::reportUnchanged)
+                    .orElseGet(() -> reportIncomplete(failure.toString()));
         }
     }
 

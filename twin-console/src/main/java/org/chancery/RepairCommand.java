@@ -65,7 +65,9 @@ public final class RepairCommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return fail(e.toString());
-        } catch (IOException | RuntimeException | Error failure) { // if uncaught, the exit code would be 1, which means wrong rows
+        } catch (IOException
+                | RuntimeException
+                | Error failure) { // if uncaught, the exit code would be 1, which means wrong rows
             return fail(StartupDiagnostics.describe(failure).orElseGet(failure::toString));
         }
     }

@@ -48,7 +48,12 @@ final class RestForwardingFilter implements Filter {
 
     /** Headers that identify the caller and describe the content and the expected response. */
     private static final List<String> REQUEST_HEADERS = List.of(
-            "Authorization", "Content-Type", "Accept", "Accept-Language", "Idempotency-Key", ReadConsistencyFilter.AFTER_HEADER);
+            "Authorization",
+            "Content-Type",
+            "Accept",
+            "Accept-Language",
+            "Idempotency-Key",
+            ReadConsistencyFilter.AFTER_HEADER);
 
     private static final List<String> RESPONSE_HEADERS =
             List.of("Content-Type", "Retry-After", "Location", TraceFilter.LEAF, ReadConsistencyFilter.SHOWS_HEADER);
@@ -67,7 +72,9 @@ final class RestForwardingFilter implements Filter {
     RestForwardingFilter(ShardRegistry shards, ClusterMessaging messaging, LocalConsoleClient localClient) {
         this.leaders = new ShardLeaderLocator(shards, messaging);
         this.messaging = messaging;
-        messaging.registerHandler(TOPIC, call -> JSON.writeValueAsBytes(execute(localClient, JSON.readValue(call, ForwardedRequest.class))));
+        messaging.registerHandler(
+                TOPIC,
+                call -> JSON.writeValueAsBytes(execute(localClient, JSON.readValue(call, ForwardedRequest.class))));
     }
 
     @Override
@@ -95,7 +102,8 @@ final class RestForwardingFilter implements Filter {
         Map<String, String> headers = REQUEST_HEADERS.stream()
                 .filter(name -> request.getHeader(name) != null)
                 .collect(Collectors.toMap(name -> name, request::getHeader));
-        RequestTraceContext.current().ifPresent(trace -> headers.put(TraceFilter.PARENT, TraceFilter.formatHeader(trace)));
+        RequestTraceContext.current()
+                .ifPresent(trace -> headers.put(TraceFilter.PARENT, TraceFilter.formatHeader(trace)));
         String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
         StringBuffer url = request.getRequestURL();
         return new ForwardedRequest(
@@ -109,11 +117,14 @@ final class RestForwardingFilter implements Filter {
 
     private ForwardedResponse forward(String shard, String leader, ForwardedRequest call) {
         Future<byte[]> future = CompletableFuture.supplyAsync(
-                () -> messaging.request(leader, TOPIC, JSON.writeValueAsBytes(call), TIMEOUT), Thread::startVirtualThread);
+                () -> messaging.request(leader, TOPIC, JSON.writeValueAsBytes(call), TIMEOUT),
+                Thread::startVirtualThread);
         while (true) {
-            boolean stillLeader = leaders.knownLeader(shard).filter(leader::equals).isPresent();
+            boolean stillLeader =
+                    leaders.knownLeader(shard).filter(leader::equals).isPresent();
             try {
-                return JSON.readValue(future.get(LEADER_CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS), ForwardedResponse.class);
+                return JSON.readValue(
+                        future.get(LEADER_CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS), ForwardedResponse.class);
             } catch (TimeoutException timeout) {
                 if (!stillLeader) {
                     return unknownOutcome(leader + " is no longer the leader");
@@ -146,7 +157,8 @@ final class RestForwardingFilter implements Filter {
                 .method(call.method(), HttpRequest.BodyPublishers.ofByteArray(call.body()));
         call.headers().forEach(request::header);
         try {
-            HttpResponse<byte[]> response = localClient.client().send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+            HttpResponse<byte[]> response =
+                    localClient.client().send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
             Map<String, String> headers = RESPONSE_HEADERS.stream()
                     .filter(name -> response.headers().firstValue(name).isPresent())
                     .collect(Collectors.toMap(
@@ -154,7 +166,9 @@ final class RestForwardingFilter implements Filter {
                             name -> response.headers().firstValue(name).orElseThrow()));
             boolean json = headers.getOrDefault("Content-Type", "").startsWith("application/json");
             return new ForwardedResponse(
-                    response.statusCode(), headers, json ? rewriteLinks(response.body(), localClient, call) : response.body());
+                    response.statusCode(),
+                    headers,
+                    json ? rewriteLinks(response.body(), localClient, call) : response.body());
         } catch (IOException e) {
             throw new IllegalStateException("this node's own endpoint did not respond", e);
         } catch (InterruptedException e) {

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerException;
 
 /**
  * Finds the remote leader of a shard. A request sent to a dead leader has an unknown outcome, so the leader is probed
@@ -30,7 +30,8 @@ final class ShardLeaderLocator {
     ShardLeaderLocator(ShardRegistry shards, ClusterMessaging messaging) {
         this.shards = shards;
         this.messaging = messaging;
-        messaging.registerHandler(TOPIC, name -> isLedLocally(new String(name, StandardCharsets.UTF_8)) ? YES : new byte[] {0});
+        messaging.registerHandler(
+                TOPIC, name -> isLedLocally(new String(name, StandardCharsets.UTF_8)) ? YES : new byte[] {0});
     }
 
     /**
@@ -69,7 +70,9 @@ final class ShardLeaderLocator {
     private boolean confirmLeadership(String leader, String shard) {
         try {
             return !leader.equals(messaging.self())
-                    && Arrays.equals(YES, messaging.request(leader, TOPIC, shard.getBytes(StandardCharsets.UTF_8), RESPONSE_TIMEOUT));
+                    && Arrays.equals(
+                            YES,
+                            messaging.request(leader, TOPIC, shard.getBytes(StandardCharsets.UTF_8), RESPONSE_TIMEOUT));
         } catch (LedgerException unreachable) {
             return false;
         }
@@ -78,7 +81,8 @@ final class ShardLeaderLocator {
     private boolean isLedLocally(String shard) {
         return engine(shard)
                 .map(Engine::availability)
-                .filter(availability -> availability == EngineAvailability.OPEN || availability == EngineAvailability.NO_PERSON_KEYS)
+                .filter(availability ->
+                        availability == EngineAvailability.OPEN || availability == EngineAvailability.NO_PERSON_KEYS)
                 .isPresent();
     }
 

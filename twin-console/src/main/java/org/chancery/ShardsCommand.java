@@ -23,7 +23,8 @@ public final class ShardsCommand {
 
     private static final String SHARDS = "/api/shards";
 
-    private final MessageBundles texts = new MessageBundles(List.of("org.chancery.shards", "org.chancery.console.messages"));
+    private final MessageBundles texts =
+            new MessageBundles(List.of("org.chancery.shards", "org.chancery.console.messages"));
     private final CliTerminal terminal;
 
     ShardsCommand(CliTerminal terminal) {

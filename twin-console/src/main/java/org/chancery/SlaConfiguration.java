@@ -1,12 +1,12 @@
 package org.chancery;
 
 import java.time.Clock;
-import org.chancery.console.sla.SlaPanelFactory;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.sla.SlaPanelFactory;
 import org.chancery.engine.Engine;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

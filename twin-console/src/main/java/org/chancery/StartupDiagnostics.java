@@ -126,7 +126,8 @@ final class StartupDiagnostics {
                                 ? new InetSocketAddress(port)
                                 : new InetSocketAddress(InetAddress.getByName(address), port));
             } catch (UnknownHostException unknown) {
-                throw new InvalidPortException("The address " + address + " (server.address) does not belong to this machine.");
+                throw new InvalidPortException(
+                        "The address " + address + " (server.address) does not belong to this machine.");
             } catch (java.net.BindException bindFailure) {
                 String reason = String.valueOf(bindFailure.getMessage()).toLowerCase(Locale.ROOT);
                 if (reason.contains("permission")) {
@@ -134,7 +135,8 @@ final class StartupDiagnostics {
                             "This user may not listen on port " + port + "; choose one above 1023 with --port.");
                 }
                 if (reason.contains("assign")) {
-                    throw new InvalidPortException("The address " + address + " (server.address) does not belong to this machine.");
+                    throw new InvalidPortException(
+                            "The address " + address + " (server.address) does not belong to this machine.");
                 }
                 throw new PortInUseException(port, bindFailure);
             } catch (IOException failed) {

@@ -66,8 +66,9 @@ class StartupReporter {
             out.println("  Quorum       one machine: survives a crash of the process, not the loss of the disk");
         }
         if (environment.acceptsProfiles(Profiles.of("demo"))) {
-            String names =
-                    DemoAccounts.ALL.stream().map(DemoAccounts.DemoUser::username).collect(Collectors.joining(", "));
+            String names = DemoAccounts.ALL.stream()
+                    .map(DemoAccounts.DemoUser::username)
+                    .collect(Collectors.joining(", "));
             out.printf("%n  Demo accounts, all with the password %s:%n  %s%n", DemoAccounts.PASSWORD, names);
         }
         out.printf("%nStop with Ctrl-C. To resume, start again with the same data directory.%n");

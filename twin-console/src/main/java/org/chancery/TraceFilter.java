@@ -45,7 +45,8 @@ final class TraceFilter extends OncePerRequestFilter {
         String trace = parseTraceId(request.getHeader(PARENT)).orElseGet(TraceFilter::newTraceId);
         StringJoiner leaves = new StringJoiner(", ");
         RequestTraceContext.start(
-                trace, leaf -> response.setHeader(LEAF, leaves.add(formatLeaf(leaf)).toString()));
+                trace,
+                leaf -> response.setHeader(LEAF, leaves.add(formatLeaf(leaf)).toString()));
         try {
             if (!READ_METHODS.contains(request.getMethod())) {
                 response.setHeader(RESPONSE, formatHeader(trace));

@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService.Field;
+import org.chancery.engine.DocumentService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.DocumentService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ShardedEngine;
 import org.chancery.engine.fixtures.RetryingClient;
@@ -111,9 +111,11 @@ class BackupCommandIT {
                     .findFirst()
                     .flatMap(Field::value);
             DocumentService documents = engine.backOffice().documents();
-            DocumentService.Document lease = documents.documentSet(FOUNDER, number).documents().getFirst();
+            DocumentService.Document lease =
+                    documents.documentSet(FOUNDER, number).documents().getFirst();
             if (citizen.isPresent()) {
-                assertThat(documents.content(FOUNDER, number, lease.id()).bytes()).isEqualTo(LEASE);
+                assertThat(documents.content(FOUNDER, number, lease.id()).bytes())
+                        .isEqualTo(LEASE);
             } else {
                 assertThat(lease.state()).isEqualTo(DocumentService.State.UNREADABLE);
                 String again = attach(engine, number);
@@ -179,7 +181,8 @@ class BackupCommandIT {
         String subjectKeys = temp.resolve("person-keys").toString();
         String whole = temp.resolve("whole").toString();
         String number = submitInShard(temp.resolve("data"));
-        CommandResult made = run(Locale.ENGLISH, "backup", backup, temp.resolve("data").toString(), subjectKeys, "", "");
+        CommandResult made =
+                run(Locale.ENGLISH, "backup", backup, temp.resolve("data").toString(), subjectKeys, "", "");
         assertThat(made.code).as(made.text).isZero();
         CommandResult restored = run(Locale.ENGLISH, "restore", backup, whole, subjectKeys, "", "");
         assertThat(restored.code).as(restored.text).isZero();
@@ -201,7 +204,8 @@ class BackupCommandIT {
         assertThat(repair.exit()).isEqualTo(RepairCommand.EXIT_CONSISTENT);
         CommandRun conformance =
                 CommandRun.of(out -> new AuditCommand(Locale.ENGLISH, out, out).run(List.of(whole, "--conformance")));
-        assertThat(conformance.text()).containsSubsequence("Shard main", "0 cases", "Shard east", "1 conformant so far");
+        assertThat(conformance.text())
+                .containsSubsequence("Shard main", "0 cases", "Shard east", "1 conformant so far");
     }
 
     private static String submitInShard(Path data) throws IOException {

@@ -50,8 +50,9 @@ class CitySettingsStoreTest {
         environment.setProperty("chancery.city.simulated", "true");
 
         assertThatThrownBy(() -> start("prod"))
-                .satisfies(error -> assertThat(StartupDiagnostics.describe(error).orElseThrow())
-                        .contains("for demonstrations", "Nothing was started"));
+                .satisfies(
+                        error -> assertThat(StartupDiagnostics.describe(error).orElseThrow())
+                                .contains("for demonstrations", "Nothing was started"));
     }
 
     @Test

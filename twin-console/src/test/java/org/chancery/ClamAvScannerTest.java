@@ -55,7 +55,8 @@ class ClamAvScannerTest {
             CompletableFuture<Void> served =
                     CompletableFuture.runAsync(() -> serve(daemon, answer), Thread.ofPlatform()::start);
             try {
-                return ClamAvScanner.of("127.0.0.1:" + daemon.getLocalPort(), TIMEOUT).scan(content);
+                return ClamAvScanner.of("127.0.0.1:" + daemon.getLocalPort(), TIMEOUT)
+                        .scan(content);
             } finally {
                 served.join();
             }

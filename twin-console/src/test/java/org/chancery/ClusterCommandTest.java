@@ -21,9 +21,10 @@ class ClusterCommandTest {
     @Test
     void nodesThatWouldShareThePortForDevicesAreNotStarted() {
         String port = "CHANCERY_CITY_BROKER_PORT";
-        assertThatCode(() -> ClusterCommand.requireSeparateBrokerPorts(Map.of())).doesNotThrowAnyException();
-        assertThatCode(() ->
-                        ClusterCommand.requireSeparateBrokerPorts(Map.of(port, "8883", "CHANCERY_CITY_BROKER_EXTERNAL", "true")))
+        assertThatCode(() -> ClusterCommand.requireSeparateBrokerPorts(Map.of()))
+                .doesNotThrowAnyException();
+        assertThatCode(() -> ClusterCommand.requireSeparateBrokerPorts(
+                        Map.of(port, "8883", "CHANCERY_CITY_BROKER_EXTERNAL", "true")))
                 .doesNotThrowAnyException();
         assertThatThrownBy(() -> ClusterCommand.requireSeparateBrokerPorts(Map.of(port, "8883")))
                 .hasMessageContaining("each node needs its own");

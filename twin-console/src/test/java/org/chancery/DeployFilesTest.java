@@ -56,7 +56,8 @@ class DeployFilesTest {
         assertThat(documents("prometheus.yaml")).hasSize(1);
         assertThat(documents("chancery-alerts.yaml")).hasSize(1);
         Set<String> used = findAll("(chancery_\\w+)", Files.readString(DEPLOY.resolve("chancery-alerts.yaml")));
-        Set<String> documented = findAll("(?m)^\\| `(chancery_\\w+)", Files.readString(Path.of("../docs/reference/metrics.md")));
+        Set<String> documented =
+                findAll("(?m)^\\| `(chancery_\\w+)", Files.readString(Path.of("../docs/reference/metrics.md")));
         assertThat(used)
                 .hasSizeGreaterThan(8)
                 .allSatisfy(name -> assertThat(documented).contains(name.replaceFirst("_(bucket|count|sum)$", "")));

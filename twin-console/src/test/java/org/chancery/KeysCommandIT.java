@@ -17,8 +17,8 @@ import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.verify.KeyHistory;
 import org.chancery.ledger.verify.KeyOfficers;
-import org.chancery.ledger.verify.VerifierTrust;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.verify.VerifierTrust;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -46,8 +46,8 @@ class KeysCommandIT {
     private CommandResult run(Locale locale, String... subcommand) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        List<String> arguments =
-                Stream.concat(Stream.of(data.toString()), Arrays.stream(subcommand)).toList();
+        List<String> arguments = Stream.concat(Stream.of(data.toString()), Arrays.stream(subcommand))
+                .toList();
         int code = new KeysCommand(
                         locale,
                         new PrintStream(out, true, StandardCharsets.UTF_8),
@@ -73,7 +73,8 @@ class KeysCommandIT {
                     name,
                     directory.resolve(name + ".p12").toString());
             assertThat(result.code).as(result.err).isZero();
-            officers.append(result.out.lines().skip(1).findFirst().orElseThrow()).append('\n');
+            officers.append(result.out.lines().skip(1).findFirst().orElseThrow())
+                    .append('\n');
         }
         CommandResult rejected = run(Locale.ENGLISH, "rotate", "--as", clerk);
         assertThat(rejected.code).isEqualTo(2);
@@ -100,7 +101,8 @@ class KeysCommandIT {
         assertThat(second).isNotEqualTo(first);
         assertThat(rotated.out).contains(second).contains("log.keys").doesNotContain(first);
 
-        CommandResult one = run(Locale.ENGLISH, "stolen", "--since", "2026-11-20T00:00:00Z", "--key", first, "--as", clerk);
+        CommandResult one =
+                run(Locale.ENGLISH, "stolen", "--since", "2026-11-20T00:00:00Z", "--key", first, "--as", clerk);
         assertThat(one.code).isEqualTo(2);
         assertThat(one.err).contains("2 different officers");
         CommandResult theft = run(
@@ -137,7 +139,8 @@ class KeysCommandIT {
         VerifierTrust trust = VerifierTrust.of(List.of(VerifierKey.parse(second)))
                 .withOfficers(KeyOfficers.parse(all))
                 .withHistory(KeyHistory.parse(Files.readString(history)));
-        assertThat(trust.revocations().compromisedSince()).containsExactly(Map.entry(first, Instant.parse("2026-11-20T00:00:00Z")));
+        assertThat(trust.revocations().compromisedSince())
+                .containsExactly(Map.entry(first, Instant.parse("2026-11-20T00:00:00Z")));
     }
 
     @Test

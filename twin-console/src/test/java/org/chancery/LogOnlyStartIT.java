@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.PortAllocator;
+import org.chancery.ledger.SigningConfig;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,7 +79,8 @@ class LogOnlyStartIT {
 
     /** @return the third node's directory, with the line that the membership change would add to its member list */
     private Path createCluster() throws IOException {
-        ClusterSetup.bootstrap(ORIGIN, List.of(createMember(1), createMember(2), createMember(3)), SigningConfig.ED25519_ONLY);
+        ClusterSetup.bootstrap(
+                ORIGIN, List.of(createMember(1), createMember(2), createMember(3)), SigningConfig.ED25519_ONLY);
         Files.writeString(temp.resolve("node-3/cluster"), "log-only voter-3\n", StandardOpenOption.APPEND);
         return temp.resolve("node-3");
     }

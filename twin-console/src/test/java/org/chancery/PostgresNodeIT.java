@@ -12,14 +12,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.console.QuietLedgerFixture;
+import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.console.security.AccountStore;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -80,10 +80,13 @@ class PostgresNodeIT {
 
     private static void submitApplication(ConfigurableApplicationContext node) throws InterruptedException {
         Engine engine = node.getBean(Engine.class);
-        Actor founder =
-                node.getBean(AccountStore.class).findByUsername("founder").orElseThrow().actor();
+        Actor founder = node.getBean(AccountStore.class)
+                .findByUsername("founder")
+                .orElseThrow()
+                .actor();
         new RetryingClient(TIMEOUT)
-                .call(() -> engine.cases().start(founder, "est", RegistrationCaseFixture.application(COMPANY), COMPANY));
+                .call(() ->
+                        engine.cases().start(founder, "est", RegistrationCaseFixture.application(COMPANY), COMPANY));
         QuietLedgerFixture.awaitStaff(engine, node.getBean(AccountStore.class));
         awaitIdle(engine);
     }

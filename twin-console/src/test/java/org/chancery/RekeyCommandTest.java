@@ -40,12 +40,14 @@ class RekeyCommandTest {
     @Tag(Suite.CLUSTER)
     void renewsTheKeyOfAStoppedNodeOnly() throws Exception {
         String data = directory.toString();
-        assertThat(run(Locale.ENGLISH, directory.resolve("none").toString()).err).contains("no such data directory");
+        assertThat(run(Locale.ENGLISH, directory.resolve("none").toString()).err)
+                .contains("no such data directory");
         assertThat(run(Locale.ENGLISH, data)).satisfies(result -> {
             assertThat(result.code).isEqualTo(RekeyCommand.EXIT_UNCHANGED);
             assertThat(result.err).contains("no log");
         });
-        LedgerNode.start(new LedgerNodeConfig("chancery.local/main", directory, List.of(0, 0, 0), Duration.ofSeconds(4)))
+        LedgerNode.start(
+                        new LedgerNodeConfig("chancery.local/main", directory, List.of(0, 0, 0), Duration.ofSeconds(4)))
                 .close();
         byte[] before = Files.readAllBytes(directory.resolve("voter-1/keys/group.keys"));
         try (DataDirectory running = DataDirectory.acquire(directory)) {
@@ -72,7 +74,8 @@ class RekeyCommandTest {
     @Tag(Suite.CLUSTER)
     void interruptedRenewalReportsItsChangesAndCanBeRepeated() throws Exception {
         String data = directory.toString();
-        LedgerNode.start(new LedgerNodeConfig("chancery.local/main", directory, List.of(0, 0, 0), Duration.ofSeconds(4)))
+        LedgerNode.start(
+                        new LedgerNodeConfig("chancery.local/main", directory, List.of(0, 0, 0), Duration.ofSeconds(4)))
                 .close();
         Path obstacle = Files.createDirectories(directory.resolve("voter-3/keys/group.keys.new/x"));
         byte[] own = Files.readAllBytes(directory.resolve("voter-2/keys/member.p12"));

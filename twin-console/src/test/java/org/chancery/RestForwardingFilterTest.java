@@ -30,15 +30,15 @@ import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.chancery.console.FakeShardRegistry;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.engine.fixtures.FakeClusterMessaging;
+import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.ledger.AppendResult;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.ClusterMessaging;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,7 +115,9 @@ class RestForwardingFilterTest {
         KeyStore another = generateKeyStore("permits.example");
         LocalConsoleClient mistaken = LocalConsoleClient.overTls(() -> another, this::address);
         assertThatThrownBy(() -> mistaken.client()
-                        .send(HttpRequest.newBuilder(mistaken.resolve("/")).build(), HttpResponse.BodyHandlers.discarding()))
+                        .send(
+                                HttpRequest.newBuilder(mistaken.resolve("/")).build(),
+                                HttpResponse.BodyHandlers.discarding()))
                 .hasMessageContaining("presented a different certificate");
     }
 
@@ -185,7 +187,8 @@ class RestForwardingFilterTest {
             }
         };
 
-        assertThat(post(shardsWithLeader(currentLeader), members, "/message").getStatus()).isEqualTo(200);
+        assertThat(post(shardsWithLeader(currentLeader), members, "/message").getStatus())
+                .isEqualTo(200);
         assertThat(members.called).containsExactly("voter-3");
     }
 
@@ -280,7 +283,8 @@ class RestForwardingFilterTest {
         assertThat(response.getHeader("traceresponse")).startsWith("00-" + TRACE + "-");
         assertThat(parents)
                 .singleElement()
-                .satisfies(parent -> assertThat(TraceFilter.parseTraceId(parent)).contains(TRACE));
+                .satisfies(
+                        parent -> assertThat(TraceFilter.parseTraceId(parent)).contains(TRACE));
         assertThat(RequestTraceContext.current()).as("the thread is clean").isEmpty();
     }
 

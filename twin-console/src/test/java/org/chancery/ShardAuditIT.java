@@ -59,7 +59,8 @@ class ShardAuditIT {
         EngineConfig config = new EngineConfig("engine-1", database, Clock.systemUTC(), List.of(), Map.of(), false)
                 .withDataDirectory(data.resolve("engine"));
         try (DataDirectory directory = DataDirectory.acquire(data);
-                LedgerNode quorum = LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.local/main", directory.path()));
+                LedgerNode quorum =
+                        LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.local/main", directory.path()));
                 ShardedEngine engine = ShardedEngine.start(config, quorum.ledger(), quorum.subjectKeys())) {
             for (String name : names) {
                 RETRY.addShard(engine.shards(), name, name);

@@ -39,7 +39,8 @@ class SignaturesSettingTest {
                                 "chancery.signatures.token.slot", "4711",
                                 "chancery.signatures.token.pin-file", "/etc/pin"))
                         .token())
-                .isEqualTo(Optional.of(new SigningConfig.Token(Path.of("/lib/token.so"), 4711, "log", Path.of("/etc/pin"))));
+                .isEqualTo(Optional.of(
+                        new SigningConfig.Token(Path.of("/lib/token.so"), 4711, "log", Path.of("/etc/pin"))));
     }
 
     @Test
@@ -66,6 +67,7 @@ class SignaturesSettingTest {
     private static Optional<String> recordKey(Path directory, Map<String, String> settings) {
         ChanceryProperties properties = new Binder(new MapConfigurationPropertySource(settings))
                 .bindOrCreate("chancery", ChanceryProperties.class);
-        return NodeConfiguration.recordKey(directory, "engine-1", properties.signatures()).map(NodeSigningKey::text);
+        return NodeConfiguration.recordKey(directory, "engine-1", properties.signatures())
+                .map(NodeSigningKey::text);
     }
 }

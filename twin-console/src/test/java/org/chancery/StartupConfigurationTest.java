@@ -39,7 +39,9 @@ class StartupConfigurationTest {
     @Test
     void fixableErrorIsReportedInOneLine() {
         RuntimeException wrapped = new IllegalStateException("context", new PortInUseException(8080));
-        assertThat(StartupDiagnostics.describe(wrapped).orElseThrow()).contains("8080").doesNotContain("\n");
+        assertThat(StartupDiagnostics.describe(wrapped).orElseThrow())
+                .contains("8080")
+                .doesNotContain("\n");
         assertThat(StartupDiagnostics.describe(new IllegalStateException("a fault of ours")))
                 .isEmpty();
     }
@@ -106,13 +108,15 @@ class StartupConfigurationTest {
 
     private void assertRejectedAsUnsigned(Path file) {
         assertThatThrownBy(() -> NodeConfiguration.calendar(properties()))
-                .satisfies(error ->
-                        assertThat(StartupDiagnostics.describe(error).orElseThrow()).contains(file.toString(), "not signed"));
+                .satisfies(
+                        error -> assertThat(StartupDiagnostics.describe(error).orElseThrow())
+                                .contains(file.toString(), "not signed"));
     }
 
     /** Signs the calendar with the keys command. Of the key holders, only a and b are officers. */
     private void sign(Path calendar, String... names) throws Exception {
-        Function<String, String> key = name -> LogKeyAdmin.loadOrCreateOfficerKey(new LogKeyAdmin.Officer(name, data.resolve(name + ".p12")));
+        Function<String, String> key =
+                name -> LogKeyAdmin.loadOrCreateOfficerKey(new LogKeyAdmin.Officer(name, data.resolve(name + ".p12")));
         Files.write(data.resolve("officers.vkey"), List.of(key.apply("a"), key.apply("b")));
         List<String> arguments = new ArrayList<>(List.of(data.toString(), "calendar", calendar.toString()));
         for (String name : names) {
@@ -128,13 +132,15 @@ class StartupConfigurationTest {
         Path file = Files.createDirectory(data.resolve("calendars")).resolve("cn-2099.csv");
         Files.writeString(file, "# year: 2099\n# status: official\nday,kind,note\n2099-13-01,holiday,test\n");
         assertThatThrownBy(() -> NodeConfiguration.calendar(properties()))
-                .satisfies(error -> assertThat(StartupDiagnostics.describe(error).orElseThrow())
-                        .contains(file + " line 4", "2099-13-01", "start again")
-                        .doesNotContain("\n"));
+                .satisfies(
+                        error -> assertThat(StartupDiagnostics.describe(error).orElseThrow())
+                                .contains(file + " line 4", "2099-13-01", "start again")
+                                .doesNotContain("\n"));
         String missing = data.resolve("missing").toString();
         assertThatThrownBy(() -> NodeConfiguration.calendar(properties("chancery.calendars", missing)))
-                .satisfies(error ->
-                        assertThat(StartupDiagnostics.describe(error).orElseThrow()).contains(missing));
+                .satisfies(
+                        error -> assertThat(StartupDiagnostics.describe(error).orElseThrow())
+                                .contains(missing));
     }
 
     @Test
@@ -142,7 +148,8 @@ class StartupConfigurationTest {
         for (String address : new String[] {"", "0.0.0.0", "192.0.2.7", "::"}) {
             MockEnvironment demo = demo(address);
             assertThatThrownBy(() -> StartupDiagnostics.DemoLoopbackCheck.check(demo))
-                    .satisfies(error -> assertThat(StartupDiagnostics.describe(error).orElseThrow())
+                    .satisfies(error -> assertThat(
+                                    StartupDiagnostics.describe(error).orElseThrow())
                             .contains("server.address")
                             .doesNotContain("\n"));
         }

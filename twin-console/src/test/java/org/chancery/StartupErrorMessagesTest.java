@@ -36,14 +36,18 @@ class StartupErrorMessagesTest {
     void handEditedAccountsAreReportedWithLineAndFault() throws Exception {
         Path file = home.resolve("accounts.json");
         Files.writeString(file, ACCOUNT);
-        assertThat(new AccountStore(home).findByUsername("liu").orElseThrow().demo()).isFalse();
+        assertThat(new AccountStore(home).findByUsername("liu").orElseThrow().demo())
+                .isFalse();
 
         assertThat(accountsError(ACCOUNT.replace("\"p-1\",", "\"p-1\""))).contains(file + "", "line 1");
         assertThat(accountsError(ACCOUNT.replace("\"roles\"", "\"rolles\""))).contains("line 2", "'roles'");
-        assertThat(accountsError(ACCOUNT.replace("} ]", ", \"dmeo\": true } ]"))).contains("'dmeo'");
+        assertThat(accountsError(ACCOUNT.replace("} ]", ", \"dmeo\": true } ]")))
+                .contains("'dmeo'");
         assertThat(accountsError(ACCOUNT.replace("[\"CLERK\"]", "[\"CLARK\"]"))).contains("line 2");
-        assertThat(accountsError(ACCOUNT.replace("\"passwordHash\": \"h\",", ""))).contains("'passwordHash'");
-        assertThat(accountsError(ACCOUNT.replace("[ {", "{").replace("} ]", "}"))).contains("not a list of accounts");
+        assertThat(accountsError(ACCOUNT.replace("\"passwordHash\": \"h\",", "")))
+                .contains("'passwordHash'");
+        assertThat(accountsError(ACCOUNT.replace("[ {", "{").replace("} ]", "}")))
+                .contains("not a list of accounts");
         assertThat(accountsError("null")).contains("null");
         assertThat(accountsError("[null]")).contains("null");
         assertThat(accountsError("")).contains("accounts.json");
@@ -83,7 +87,8 @@ class StartupErrorMessagesTest {
         assertThat(properties(secret).database().toString().replace(secret[5], ""))
                 .doesNotContain("geheim");
         secret[5] = "postgresql://db/one";
-        assertThat(errorLine(() -> NodeConfiguration.database(properties(secret)))).contains("jdbc:postgresql:");
+        assertThat(errorLine(() -> NodeConfiguration.database(properties(secret))))
+                .contains("jdbc:postgresql:");
         secret[5] = "jdbc:postgresql://db/one";
         assertThat(NodeConfiguration.database(properties(secret)))
                 .isEqualTo(new EngineConfig.Database.Postgres(secret[5], "", "geheim"))
@@ -132,8 +137,10 @@ class StartupErrorMessagesTest {
             assertThat(errorLine(() -> StartupDiagnostics.PortCheck.check(port, "127.0.0.1")))
                     .contains(port, "in use", "--port");
         }
-        assertThat(errorLine(() -> StartupDiagnostics.PortCheck.check("http", ""))).contains("'http'", "--port");
-        assertThat(errorLine(() -> StartupDiagnostics.PortCheck.check("70000", ""))).contains("'70000'");
+        assertThat(errorLine(() -> StartupDiagnostics.PortCheck.check("http", "")))
+                .contains("'http'", "--port");
+        assertThat(errorLine(() -> StartupDiagnostics.PortCheck.check("70000", "")))
+                .contains("'70000'");
         assertThat(errorLine(() -> StartupDiagnostics.PortCheck.check("18080", "192.0.2.7")))
                 .contains("192.0.2.7");
     }
@@ -173,8 +180,8 @@ class StartupErrorMessagesTest {
     private static String errorLine(ThrowingCallable start) {
         Throwable failure = catchThrowable(start);
         assertThat(failure).isNotNull();
-        String line =
-                StartupDiagnostics.describe(new IllegalStateException("context", failure)).orElse("");
+        String line = StartupDiagnostics.describe(new IllegalStateException("context", failure))
+                .orElse("");
         assertThat(line).isNotEmpty().doesNotContain("\n");
         return line;
     }

@@ -9,7 +9,8 @@ class TestTierArchitectureTest {
 
     @Test
     void testsFollowTheTierRules() {
-        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(LedgerNode.class, SpringApplication.class);
+        TestTierRules rules =
+                TestTierRules.forModuleOf(getClass()).expensive(LedgerNode.class, SpringApplication.class);
         rules.check(2);
     }
 }

@@ -41,7 +41,8 @@ public final class BulkTaskOperation {
         public Request {
             tasks = Set.copyOf(tasks);
             if (to.isEmpty() == (action == Action.REASSIGN)) {
-                throw new IllegalArgumentException("an assignee is required for a reassignment and not allowed for other actions");
+                throw new IllegalArgumentException(
+                        "an assignee is required for a reassignment and not allowed for other actions");
             }
         }
     }
@@ -90,7 +91,8 @@ public final class BulkTaskOperation {
         boolean heldByOther = !from.isEmpty()
                 && !from.equals(actor.personId())
                 && !row.onBehalfOf().equals(task.assignee());
-        boolean canOverride = action != Action.CLAIM && (actor.hasRole(Role.SUPERVISOR) || actor.hasRole(Role.ADMINISTRATOR));
+        boolean canOverride =
+                action != Action.CLAIM && (actor.hasRole(Role.SUPERVISOR) || actor.hasRole(Role.ADMINISTRATOR));
         if (from.equals(to)) {
             unchanged++;
         } else if (heldByOther && !canOverride) {
@@ -142,7 +144,8 @@ public final class BulkTaskOperation {
      */
     public BulkTaskOperation undo() {
         BulkTaskOperation inverse = new BulkTaskOperation(inboxes, actor);
-        done.forEach(step -> inverse.remaining.add(new PlannedMove(step.task(), step.move().reversed())));
+        done.forEach(step ->
+                inverse.remaining.add(new PlannedMove(step.task(), step.move().reversed())));
         return inverse;
     }
 

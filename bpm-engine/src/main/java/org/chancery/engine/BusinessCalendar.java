@@ -43,5 +43,6 @@ public interface BusinessCalendar {
      * @param years the SHA-256 (base64url) of each year's file
      * @param provisional whether any of those years is not yet confirmed
      */
-    record Excerpt(List<LocalDate> holidays, List<LocalDate> makeUpDays, Map<Integer, String> years, boolean provisional) {}
+    record Excerpt(
+            List<LocalDate> holidays, List<LocalDate> makeUpDays, Map<Integer, String> years, boolean provisional) {}
 }

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.CertificationStatus;
+import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.StructuredMessage;
 
 /**
@@ -92,7 +92,8 @@ public interface CaseCertificationService {
      * @param witnesses each witness's progress, also for a running case
      * @param findings the findings in ledger order
      */
-    record Certification(State state, CertificationStatus status, List<WitnessProgress> witnesses, List<Finding> findings) {
+    record Certification(
+            State state, CertificationStatus status, List<WitnessProgress> witnesses, List<Finding> findings) {
         public Certification {
             witnesses = List.copyOf(witnesses);
             findings = List.copyOf(findings);

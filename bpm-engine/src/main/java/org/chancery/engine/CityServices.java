@@ -9,7 +9,8 @@ import org.chancery.engine.Actor.Role;
  * The engine services used by the city twin and its operators. They belong to the main shard. As in
  * {@link BackOfficeServices}, {@linkplain Command commands} are forwarded to the leader.
  */
-public record CityServices(DeviceService devices, AlertService alerts, CityCaseService cityCases, HouseholdService households) {
+public record CityServices(
+        DeviceService devices, AlertService alerts, CityCaseService cityCases, HouseholdService households) {
 
     /** The actor that represents the twin in records. No account can assume this identity. */
     public static final Actor TWIN = new Actor("twin", "city", Set.of(Actor.Role.CITY_OPERATOR), Set.of("city-worker"));

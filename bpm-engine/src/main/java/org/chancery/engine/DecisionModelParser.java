@@ -25,7 +25,9 @@ final class DecisionModelParser {
     }
 
     static List<DecisionModel> parse(Element root) {
-        return children(root, "decision").stream().map(DecisionModelParser::parseDecision).toList();
+        return children(root, "decision").stream()
+                .map(DecisionModelParser::parseDecision)
+                .toList();
     }
 
     private static DecisionModel parseDecision(Element decision) {
@@ -37,9 +39,15 @@ final class DecisionModelParser {
                         .map(policy -> policy.isEmpty() ? "UNIQUE" : policy)
                         .orElse(""),
                 table.map(element -> element.getAttribute("aggregation")).orElse(""),
-                tableChildren(table, "input").stream().map(DecisionModelParser::parseInput).toList(),
-                tableChildren(table, "output").stream().map(DecisionModelParser::parseOutput).toList(),
-                tableChildren(table, "rule").stream().map(DecisionModelParser::parseRule).toList(),
+                tableChildren(table, "input").stream()
+                        .map(DecisionModelParser::parseInput)
+                        .toList(),
+                tableChildren(table, "output").stream()
+                        .map(DecisionModelParser::parseOutput)
+                        .toList(),
+                tableChildren(table, "rule").stream()
+                        .map(DecisionModelParser::parseRule)
+                        .toList(),
                 String.join("", texts(decision, "literalExpression")));
     }
 
@@ -74,7 +82,9 @@ final class DecisionModelParser {
     }
 
     private static List<String> texts(Element parent, String name) {
-        return children(parent, name).stream().map(element -> content(element, "text")).toList();
+        return children(parent, name).stream()
+                .map(element -> content(element, "text"))
+                .toList();
     }
 
     private static String content(Element parent, String name) {

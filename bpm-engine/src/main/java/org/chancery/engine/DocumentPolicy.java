@@ -12,13 +12,17 @@ import java.util.Set;
  * @param scanner if empty, documents are stored and marked as unscanned
  */
 public record DocumentPolicy(
-        int maxBytes, int maxPerCase, Set<DocumentService.Type> types, Optional<VirusScanner> scanner, UploadQuota quota) {
+        int maxBytes,
+        int maxPerCase,
+        Set<DocumentService.Type> types,
+        Optional<VirusScanner> scanner,
+        UploadQuota quota) {
 
     /** The largest document that fits, base64-encoded, in one request to the leader. */
     public static final int MAX_BYTES = 5 * 1024 * 1024;
 
-    public static final DocumentPolicy DEFAULT =
-            new DocumentPolicy(MAX_BYTES, 50, Set.of(DocumentService.Type.values()), Optional.empty(), UploadQuota.DEFAULT);
+    public static final DocumentPolicy DEFAULT = new DocumentPolicy(
+            MAX_BYTES, 50, Set.of(DocumentService.Type.values()), Optional.empty(), UploadQuota.DEFAULT);
 
     /**
      * @throws IllegalArgumentException if the policy allows no documents, or ones too large to forward to the leader

@@ -135,7 +135,8 @@ public interface DocumentService {
      * @param internal empty for the applicant and for viewers who do not work on the case
      * @param parties the people whom the user can link to a document or comment, applicant first
      */
-    record DocumentSet(List<Document> documents, boolean canAttach, Optional<InternalNotes> internal, List<Party> parties) {}
+    record DocumentSet(
+            List<Document> documents, boolean canAttach, Optional<InternalNotes> internal, List<Party> parties) {}
 
     /**
      * A person whom a document or comment can be about.

@@ -106,7 +106,8 @@ public interface DraftService {
         return get(actor, draft)
                 .base()
                 .map(version -> files(actor, version)
-                        .with(files(actor, new ModelRevisionRef.DraftRevision(draft, 1)).filterBySuffix(ModelFiles.SCENARIO)))
+                        .with(files(actor, new ModelRevisionRef.DraftRevision(draft, 1))
+                                .filterBySuffix(ModelFiles.SCENARIO)))
                 .orElse(ModelFiles.of(Map.of()));
     }
 

@@ -35,7 +35,8 @@ public record DurationHistogram(List<Bucket> buckets) {
     }
 
     public DurationHistogram plus(DurationHistogram other) {
-        return new DurationHistogram(Stream.concat(buckets.stream(), other.buckets.stream()).toList());
+        return new DurationHistogram(
+                Stream.concat(buckets.stream(), other.buckets.stream()).toList());
     }
 
     /**

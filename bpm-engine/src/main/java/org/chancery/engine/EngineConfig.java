@@ -224,7 +224,8 @@ public record EngineConfig(
         if (name.equals(ShardRegistry.MAIN)) {
             return this;
         }
-        Optional<Path> directory = stateDirectory().map(main -> main.resolve("shards").resolve(name));
+        Optional<Path> directory =
+                stateDirectory().map(main -> main.resolve("shards").resolve(name));
         Database shardDatabase = database instanceof Database.Postgres server
                 ? server.withSchema("shard_" + name)
                 : new Database.H2(directory.orElseThrow().resolve("h2"));
@@ -251,7 +252,8 @@ public record EngineConfig(
 
     /** Returns the directory for state stored alongside the database; empty if that state is held in memory. */
     public Optional<Path> stateDirectory() {
-        return dataDirectory.or(() -> database instanceof Database.H2 h2 ? Optional.of(h2.directory()) : Optional.empty());
+        return dataDirectory.or(
+                () -> database instanceof Database.H2 h2 ? Optional.of(h2.directory()) : Optional.empty());
     }
 
     /** The database of a node. */
@@ -274,11 +276,13 @@ public record EngineConfig(
             /** @throws UnusableException if the URL is not a PostgreSQL URL or contains a password */
             public Postgres {
                 if (!url.startsWith("jdbc:postgresql:")) {
-                    throw new UnusableException("The database URL must start with jdbc:postgresql:. Nothing was started.");
+                    throw new UnusableException(
+                            "The database URL must start with jdbc:postgresql:. Nothing was started.");
                 }
                 if (url.toLowerCase(Locale.ROOT).contains("password=")) {
-                    throw new UnusableException("The database URL must not contain a password, because URLs are logged. Nothing"
-                            + " was started; use a password file instead.");
+                    throw new UnusableException(
+                            "The database URL must not contain a password, because URLs are logged. Nothing"
+                                    + " was started; use a password file instead.");
                 }
             }
 
@@ -289,7 +293,10 @@ public record EngineConfig(
 
             private Postgres withSchema(String newSchema) {
                 return new Postgres(
-                        url + (url.contains("?") ? "&" : "?") + "currentSchema=" + newSchema, user, password, newSchema);
+                        url + (url.contains("?") ? "&" : "?") + "currentSchema=" + newSchema,
+                        user,
+                        password,
+                        newSchema);
             }
 
             @Override

@@ -11,37 +11,37 @@ import java.util.Optional;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.chancery.engine.persistence.EngineSubjectKeyStore;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.cases.EngineBootstrap;
-import org.chancery.engine.cases.StartupDeployer;
-import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.cases.LeaderLifecycle;
-import org.chancery.engine.cluster.ReadBarrier;
+import org.chancery.engine.cases.PublicReasonValidator;
+import org.chancery.engine.cases.StartupDeployer;
 import org.chancery.engine.cluster.ClusteredServices;
 import org.chancery.engine.cluster.EngineServices;
 import org.chancery.engine.cluster.PeerModelSource;
+import org.chancery.engine.cluster.ReadBarrier;
 import org.chancery.engine.conformance.BpmnConformanceChecker;
 import org.chancery.engine.conformance.LocalCheckerRegistry;
-import org.chancery.engine.gate.DatabaseOutageClassifier;
-import org.chancery.engine.gate.ProcessEngineConfigurer;
-import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.gate.StartupRetry;
 import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.gate.DatabaseOutageClassifier;
 import org.chancery.engine.gate.GatedDataSource;
-import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.gate.LedgerRecordFactory;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.gate.ProcessEngineConfigurer;
+import org.chancery.engine.gate.StartupRetry;
 import org.chancery.engine.model.ModelCacheWarmer;
+import org.chancery.engine.persistence.EngineSubjectKeyStore;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.recovery.DatabaseAuditor;
-import org.chancery.engine.recovery.OfflineConformanceCheck;
-import org.chancery.engine.recovery.OfflineDatabaseRepair;
+import org.chancery.engine.recovery.DefaultIntegrityService;
 import org.chancery.engine.recovery.EngineCacheInvalidator;
 import org.chancery.engine.recovery.GenesisInitializer;
-import org.chancery.engine.recovery.SnapshotBootstrap;
-import org.chancery.engine.recovery.DefaultIntegrityService;
-import org.chancery.engine.recovery.RecoveryCoordinator;
 import org.chancery.engine.recovery.NodeDatabase;
+import org.chancery.engine.recovery.OfflineConformanceCheck;
+import org.chancery.engine.recovery.OfflineDatabaseRepair;
+import org.chancery.engine.recovery.RecoveryCoordinator;
 import org.chancery.engine.recovery.SchemaInstaller;
+import org.chancery.engine.recovery.SnapshotBootstrap;
 import org.chancery.engine.recovery.WorkloadQuery;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardReplica;
@@ -75,7 +75,8 @@ public final class EngineNode implements Engine {
     private final DefaultIntegrityService integrity;
     private final LocalCheckerRegistry checkers = new LocalCheckerRegistry();
 
-    private EngineNode(EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints, ShardContext shard) {
+    private EngineNode(
+            EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints, ShardContext shard) {
         this.shard = shard;
         this.ledger = ledger;
         this.clock = config.clock();
@@ -98,15 +99,19 @@ public final class EngineNode implements Engine {
             ProcessEngineConfigurationImpl settings = retry.get(() -> buildProcessEngine(config, bootstrap));
             engine = settings.getProcessEngine();
             cleanup = engine::close;
-            components = bootstrap.open(settings, ledger, this::decryptPrivatePart, checkers::result, this::latestStateHash);
+            components =
+                    bootstrap.open(settings, ledger, this::decryptPrivatePart, checkers::result, this::latestStateHash);
             cleanup = this::closeEngine;
             services = ledger.messaging()
-                    .map(members -> ClusteredServices.join(components.services(), ledger, members, gate::isOpen, new ReplayProgress(recovery)))
+                    .map(members -> ClusteredServices.join(
+                            components.services(), ledger, members, gate::isOpen, new ReplayProgress(recovery)))
                     .orElseGet(components::services);
             readBarrier = ledger.messaging()
                     .map(members -> new ReadBarrier(
                             members, gate::isOpen, () -> ledger.head().size(), recovery::awaitApplied));
-            ledger.messaging().ifPresent(members -> PeerModelSource.serve(members, models()::findByHash, gate.appliedLeaves()::watermark));
+            ledger.messaging()
+                    .ifPresent(members ->
+                            PeerModelSource.serve(members, models()::findByHash, gate.appliedLeaves()::watermark));
             shard.replicas().add(createReplica(new TransactionRunner(settings)));
             EngineCacheInvalidator caches = new EngineCacheInvalidator(settings);
             gate.onRejection(caches::invalidateAll);
@@ -130,7 +135,13 @@ public final class EngineNode implements Engine {
             }
             components.prefetcher().start();
             integrity = DefaultIntegrityService.open(
-                    config, ledger, database, gate, recovery, services.restorations(), components.leaderTasks()::trigger);
+                    config,
+                    ledger,
+                    database,
+                    gate,
+                    recovery,
+                    services.restorations(),
+                    components.leaderTasks()::trigger);
         } catch (RuntimeException e) {
             shard.replicas().remove(shard.name());
             recovery.transferLeadership();
@@ -161,7 +172,8 @@ public final class EngineNode implements Engine {
         return start(config, ledger, keys, failpoints, ShardContext.standalone(config.clock()));
     }
 
-    static Engine start(EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints, ShardContext shard) {
+    static Engine start(
+            EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints, ShardContext shard) {
         TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         return new EngineNode(config, ledger, keys, failpoints, shard);
     }
@@ -214,7 +226,13 @@ public final class EngineNode implements Engine {
 
     private ShardReplica createReplica(TransactionRunner transactions) {
         return new ShardReplica(
-                shard.name(), transactions, components.models(), ledger, this::decryptPrivatePart, gate.appliedLeaves()::watermark, services.registry());
+                shard.name(),
+                transactions,
+                components.models(),
+                ledger,
+                this::decryptPrivatePart,
+                gate.appliedLeaves()::watermark,
+                services.registry());
     }
 
     /** Returns whether the node only serves reads, so start-up writes must wait until the gate opens. */
@@ -223,13 +241,15 @@ public final class EngineNode implements Engine {
     }
 
     private Optional<StateHash> latestStateHash() {
-        return Optional.ofNullable(integrity).flatMap(DefaultIntegrityService::latestSnapshot); // background tasks may start before the field is set
+        return Optional.ofNullable(integrity)
+                .flatMap(DefaultIntegrityService::latestSnapshot); // background tasks may start before the field is set
     }
 
     private Optional<PrivatePart> decryptPrivatePart(Leaf leaf) {
         return leaf.privatePart().length == 0
                 ? Optional.empty()
-                : Optional.of(PrivatePart.decode(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), gate.schema()));
+                : Optional.of(
+                        PrivatePart.decode(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), gate.schema()));
     }
 
     @Override
@@ -290,7 +310,8 @@ public final class EngineNode implements Engine {
         try {
             return new DatabaseAuditor(ledger, keys).audit(database, gate.appliedLeaves());
         } catch (SQLException e) {
-            throw DatabaseOutageClassifier.classify(e).orElseGet(() -> new EngineException.Failed(String.valueOf(e.getMessage()), e));
+            throw DatabaseOutageClassifier.classify(e)
+                    .orElseGet(() -> new EngineException.Failed(String.valueOf(e.getMessage()), e));
         }
     }
 

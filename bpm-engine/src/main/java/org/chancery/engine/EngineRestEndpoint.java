@@ -3,9 +3,9 @@ package org.chancery.engine;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletContextListener;
+import org.chancery.engine.rest.EngineRestComponents;
 import org.chancery.engine.rest.RestCommandHandler;
 import org.chancery.engine.rest.RestPath;
-import org.chancery.engine.rest.EngineRestComponents;
 import org.chancery.engine.rest.RestShard;
 import org.chancery.engine.rest.RestShardRegistry;
 
@@ -24,10 +24,11 @@ public record EngineRestEndpoint(Servlet servlet, Filter filter, ServletContextL
 
     /** @param engine started by {@link ShardedEngine} or {@link EngineNode} */
     public static EngineRestEndpoint of(Engine engine) {
-        RestShardRegistry shards =
-                engine instanceof ShardedEngine sharded ? adapt(sharded.shards()) : RestShardRegistry.single(adapt(engine));
-        EngineRestComponents parts =
-                new EngineRestComponents(shards, engine.cases(), engine.workbench().releases());
+        RestShardRegistry shards = engine instanceof ShardedEngine sharded
+                ? adapt(sharded.shards())
+                : RestShardRegistry.single(adapt(engine));
+        EngineRestComponents parts = new EngineRestComponents(
+                shards, engine.cases(), engine.workbench().releases());
         return new EngineRestEndpoint(parts.servlet(), parts.filter(), parts.listener());
     }
 

@@ -124,7 +124,8 @@ public interface ErasureService {
      * @param by person id
      * @param becomesUnreadable whether it would be unreadable after the erasure
      */
-    record AffectedDocument(String caseNumber, Kind kind, String by, String organisation, Instant at, boolean becomesUnreadable) {
+    record AffectedDocument(
+            String caseNumber, Kind kind, String by, String organisation, Instant at, boolean becomesUnreadable) {
 
         /** The type of the item. */
         public enum Kind {

@@ -260,7 +260,8 @@ public interface InboxService {
      * @param jurisdictions the jurisdictions with open tasks, sorted by code
      * @param departments the departments with which the user may share a filter
      */
-    record FilterOptions(List<Step> steps, List<Jurisdiction> jurisdictions, List<Column> columns, List<String> departments) {}
+    record FilterOptions(
+            List<Step> steps, List<Jurisdiction> jurisdictions, List<Column> columns, List<String> departments) {}
 
     /** @param name the name in the diagram; {@link ModelService#texts} may have a translation */
     record Step(String service, String definitionId, String element, String name) {}

@@ -57,7 +57,8 @@ public interface LoginService {
      * @param login the session id; empty if there is no session
      * @param times the number of occurrences since {@code at}; failures are aggregated
      */
-    record Entry(Instant at, AuthMethod method, Outcome outcome, String person, String network, String login, long times) {}
+    record Entry(
+            Instant at, AuthMethod method, Outcome outcome, String person, String network, String login, long times) {}
 
     /** @param count the signature counter reported by the passkey */
     record PasskeyUse(String passkey, Instant at, long count) {}
@@ -70,7 +71,12 @@ public interface LoginService {
      *
      * @param id idempotency key of up to 36 characters
      */
-    record Report(String id, String node, List<Entry> entries, List<PasskeyUse> uses, List<FederatedAccount> federatedAccounts) {}
+    record Report(
+            String id,
+            String node,
+            List<Entry> entries,
+            List<PasskeyUse> uses,
+            List<FederatedAccount> federatedAccounts) {}
 
     /** An entry and the node that reported it. */
     record NodeEntry(String node, Entry entry) {}
@@ -79,7 +85,8 @@ public interface LoginService {
      * @param id globally unique, up to 64 characters
      * @param credential the verification data, as serialised by the console
      */
-    record Passkey(String id, String person, String name, String credential, Instant added, Optional<PasskeyUse> lastUse) {}
+    record Passkey(
+            String id, String person, String name, String credential, Instant added, Optional<PasskeyUse> lastUse) {}
 
     /** Records a node's report as one {@code logins} transition that identifies no user. */
     @Command

@@ -50,8 +50,10 @@ final class ModelChangeFormatter {
     private Optional<String> format(String key, String prefix) {
         return Optional.of(key)
                 .filter(messages::containsKey)
-                .map(known -> PLACEHOLDER.matcher(messages.getString(known))
-                        .replaceAll(placeholder -> Matcher.quoteReplacement(resolvePlaceholder(placeholder.group(1), prefix))));
+                .map(known -> PLACEHOLDER
+                        .matcher(messages.getString(known))
+                        .replaceAll(placeholder ->
+                                Matcher.quoteReplacement(resolvePlaceholder(placeholder.group(1), prefix))));
     }
 
     private String resolvePlaceholder(String placeholder, String prefix) {
@@ -61,7 +63,8 @@ final class ModelChangeFormatter {
                 format("change.subject." + detail("kind"), prefix)
                         .or(() -> format("change.subject", prefix))
                         .orElseThrow();
-            case "kind", "wasKind" -> format("change.kind." + detail(placeholder), prefix).orElse(detail(placeholder));
+            case "kind", "wasKind" ->
+                format("change.kind." + detail(placeholder), prefix).orElse(detail(placeholder));
             case "what" -> propertyLabel(prefix);
             case "term" -> (detail(prefix + "what") + " " + detail(prefix + "which")).strip();
             default -> detail(prefix + placeholder);

@@ -12,9 +12,9 @@ import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.Move;
 import org.chancery.engine.InboxService.NextResult;
 import org.chancery.engine.InboxService.Row;
+import org.chancery.engine.InboxService.Scope;
 import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.InboxService.Urgency;
-import org.chancery.engine.InboxService.Scope;
 
 /** Implements {@link InboxService#claimNext} without locking: a caller that loses a claim tries the next task. */
 final class NextTaskClaimer {

@@ -39,7 +39,10 @@ public interface NotificationChannel {
     Outcome sendCode(NotificationService.Contact to, String code, Instant at);
 
     /** @param texts the texts of the case's model in the contact's language; see {@link ModelService#texts} */
-    record Envelope(NotificationService.Contact to, NotificationService.CaseNotification notification, Map<String, String> texts) {}
+    record Envelope(
+            NotificationService.Contact to,
+            NotificationService.CaseNotification notification,
+            Map<String, String> texts) {}
 
     enum Outcome {
         /** The remote system accepted the message. */

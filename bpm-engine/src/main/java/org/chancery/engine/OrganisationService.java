@@ -92,7 +92,8 @@ public interface OrganisationService {
      * @param onBehalfOf person id of the user on whose behalf they would act
      * @param barred whether separation of duties excludes either of them because of an earlier step in the case
      */
-    record TaskPermissions(boolean canComplete, Optional<String> onBehalfOf, boolean barred, boolean canAssign, boolean canDelegate) {}
+    record TaskPermissions(
+            boolean canComplete, Optional<String> onBehalfOf, boolean barred, boolean canAssign, boolean canDelegate) {}
 
     /** The organisation chart. Each list is sorted by code or person id. */
     record OrgChart(List<Department> departments, List<Position> positions, List<Member> members) {}

@@ -46,7 +46,8 @@ public interface ProcessMiningService {
      * @param variants most frequent first; limited to the first {@link #MAX_VARIANTS} encountered
      * @param bottlenecks the steps that took time, excluding subprocesses; most time on the critical path first
      */
-    record Analysis(DurationHistogram durations, Duration totalTime, List<Variant> variants, List<Bottleneck> bottlenecks) {
+    record Analysis(
+            DurationHistogram durations, Duration totalTime, List<Variant> variants, List<Bottleneck> bottlenecks) {
 
         public static final int MAX_VARIANTS = 1000;
 
@@ -65,7 +66,8 @@ public interface ProcessMiningService {
      * @param steps in the order in which the first such case reached them
      * @param flows sequence flow ids
      */
-    record Variant(List<VariantStep> steps, Set<String> flows, CaseService.Status outcome, DurationHistogram durations) {
+    record Variant(
+            List<VariantStep> steps, Set<String> flows, CaseService.Status outcome, DurationHistogram durations) {
 
         public long cases() {
             return durations.count();

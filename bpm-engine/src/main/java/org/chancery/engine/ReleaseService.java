@@ -228,7 +228,11 @@ public interface ReleaseService {
      * @param until when the next version replaced it
      * @param release empty if the version was bundled with the product or deployed directly
      */
-    record Period(ModelRevisionRef.DeployedVersion version, Instant from, Optional<Instant> until, Optional<PublicRelease> release) {}
+    record Period(
+            ModelRevisionRef.DeployedVersion version,
+            Instant from,
+            Optional<Instant> until,
+            Optional<PublicRelease> release) {}
 
     /**
      * The public ledger data of a release.

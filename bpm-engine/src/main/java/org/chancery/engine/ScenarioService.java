@@ -162,7 +162,8 @@ public interface ScenarioService {
      * @param form form-js schema
      * @param values the form's initial values
      */
-    record AvailableAction(Kind kind, String group, String target, String name, String form, Map<String, Object> values) {
+    record AvailableAction(
+            Kind kind, String group, String target, String name, String form, Map<String, Object> values) {
         public enum Kind {
             APPLICATION,
             TASK,

@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,11 +12,19 @@ import java.util.Optional;
  * @param calendar the business calendar, if a handler starts a legal clock; the same for all services of a node
  * @param scenarios content by file name; copied into the service's first draft, but not deployed
  */
-public record ServiceBundle(String name, Map<String, byte[]> resources, Map<String, ServiceTaskHandler> handlers, Optional<BusinessCalendar> calendar, Map<String, String> scenarios) {
+public record ServiceBundle(
+        String name,
+        Map<String, byte[]> resources,
+        Map<String, ServiceTaskHandler> handlers,
+        Optional<BusinessCalendar> calendar,
+        Map<String, String> scenarios) {
 
     /** Creates a bundle without scenarios. */
     public ServiceBundle(
-            String name, Map<String, byte[]> resources, Map<String, ServiceTaskHandler> handlers, Optional<BusinessCalendar> calendar) {
+            String name,
+            Map<String, byte[]> resources,
+            Map<String, ServiceTaskHandler> handlers,
+            Optional<BusinessCalendar> calendar) {
         this(name, resources, handlers, calendar, Map.of());
     }
 

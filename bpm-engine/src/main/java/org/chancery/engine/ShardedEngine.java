@@ -6,25 +6,25 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.routing.CrossShardApplicantLookup;
+import org.chancery.engine.routing.DefaultShardRegistry;
+import org.chancery.engine.routing.RoutingCaseCertificationService;
 import org.chancery.engine.routing.RoutingCaseService;
-import org.chancery.engine.routing.RoutingSlaService;
 import org.chancery.engine.routing.RoutingCityCaseService;
-import org.chancery.engine.routing.RoutingOrganisationService;
+import org.chancery.engine.routing.RoutingDocumentService;
 import org.chancery.engine.routing.RoutingErasureService;
 import org.chancery.engine.routing.RoutingInboxService;
-import org.chancery.engine.routing.RoutingProcessMiningService;
 import org.chancery.engine.routing.RoutingLoginService;
 import org.chancery.engine.routing.RoutingModelService;
 import org.chancery.engine.routing.RoutingNotificationService;
+import org.chancery.engine.routing.RoutingOrganisationService;
 import org.chancery.engine.routing.RoutingProcessAdminService;
-import org.chancery.engine.routing.RoutingDocumentService;
+import org.chancery.engine.routing.RoutingProcessMiningService;
 import org.chancery.engine.routing.RoutingRatingService;
-import org.chancery.engine.routing.RoutingCaseCertificationService;
+import org.chancery.engine.routing.RoutingSlaService;
 import org.chancery.engine.routing.RoutingStatisticsService;
 import org.chancery.engine.routing.RoutingUserTaskService;
-import org.chancery.engine.routing.DefaultShardRegistry;
-import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.LocalShardReplicas;
+import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardScopedSubjectKeyStore;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.Ledger;
@@ -49,10 +49,12 @@ public final class ShardedEngine implements Engine {
 
     private ShardedEngine(EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints) {
         LocalShardReplicas replicas = new LocalShardReplicas();
-        main = forwardEvents(EngineNode.start(config, ledger, keys, failpoints, new ShardContext(ShardRegistry.MAIN, replicas, config.clock())));
+        main = forwardEvents(EngineNode.start(
+                config, ledger, keys, failpoints, new ShardContext(ShardRegistry.MAIN, replicas, config.clock())));
         shards = new DefaultShardRegistry(main, replicas, (name, shardLedger) -> {
             ShardContext shard = new ShardContext(name, replicas, config.clock());
-            return attachChecker(forwardEvents(EngineNode.start(config.forShard(name), shardLedger, keysForShard(name, keys), failpoints, shard)));
+            return attachChecker(forwardEvents(
+                    EngineNode.start(config.forShard(name), shardLedger, keysForShard(name, keys), failpoints, shard)));
         });
         applicants = new CrossShardApplicantLookup(shards, keys);
     }
@@ -68,7 +70,8 @@ public final class ShardedEngine implements Engine {
     }
 
     /** Starts an engine that reports every shard's commit stages to the failpoints. For fault injection tests. */
-    public static ShardedEngine start(EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints) {
+    public static ShardedEngine start(
+            EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints) {
         ShardedEngine engine = new ShardedEngine(config, ledger, keys, failpoints);
         try {
             engine.shards.start();
@@ -143,7 +146,10 @@ public final class ShardedEngine implements Engine {
     public CityServices city() {
         CityServices mainServices = main.city();
         return new CityServices(
-                mainServices.devices(), mainServices.alerts(), new RoutingCityCaseService(mainServices.cityCases(), shards), mainServices.households());
+                mainServices.devices(),
+                mainServices.alerts(),
+                new RoutingCityCaseService(mainServices.cityCases(), shards),
+                mainServices.households());
     }
 
     @Override

@@ -29,7 +29,8 @@ public record SlaPolicy(
 
     public SlaPolicy {
         if (extension < 0 || extension + statutory.count() > MAX_DAYS || warning < 1) {
-            throw new IllegalArgumentException("invalid policy: an extension of " + extension + " days, a warning of " + warning);
+            throw new IllegalArgumentException(
+                    "invalid policy: an extension of " + extension + " days, a warning of " + warning);
         }
         grounds = Collections.unmodifiableMap(new TreeMap<>(grounds));
     }

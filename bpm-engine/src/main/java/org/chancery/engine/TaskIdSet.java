@@ -28,7 +28,8 @@ public final class TaskIdSet extends AbstractSet<String> {
 
     /** Returns the union with another shard's ids. */
     public TaskIdSet union(TaskIdSet others) {
-        return new TaskIdSet(Stream.concat(parts.stream(), others.parts.stream()).toList());
+        return new TaskIdSet(
+                Stream.concat(parts.stream(), others.parts.stream()).toList());
     }
 
     /** Returns the ids that are not in an earlier snapshot. */

@@ -12,7 +12,8 @@ import java.time.Duration;
  * @param integrityScan time between the starts of two comparisons of the database with the ledger
  * @param stateComparison delay between comparisons of a standby's state hash with the leader's
  */
-public record TimerSettings(Duration leaderTasks, Duration jobPolling, Duration integrityScan, Duration stateComparison) {
+public record TimerSettings(
+        Duration leaderTasks, Duration jobPolling, Duration integrityScan, Duration stateComparison) {
 
     /** The intervals used in production. */
     public static final TimerSettings DEFAULT = new TimerSettings(

@@ -57,7 +57,8 @@ public record WitnessProgress(
     public WitnessProgress stabilize(WitnessProgress earlier) {
         boolean sameCosignature = cosigned.equals(earlier.cosigned) || isCosigned() && earlier.isCosigned();
         boolean sameSummary = checkSummary.isPresent() == earlier.checkSummary.isPresent()
-                && checkSummary.stream().allMatch(value -> value.equalsIgnoringTime(earlier.checkSummary.orElseThrow()));
+                && checkSummary.stream()
+                        .allMatch(value -> value.equalsIgnoringTime(earlier.checkSummary.orElseThrow()));
         boolean same = witness.equals(earlier.witness)
                 && latestLeaf == earlier.latestLeaf
                 && cosignError.equals(earlier.cosignError)

@@ -37,9 +37,10 @@ public record WorkbenchServices(
         ModelFiles files = drafts.files(actor, revision);
         ModelFiles base = drafts.baseFiles(actor, revision.draft());
         ModelCheckService.Result checkResult = checks.check(actor, files);
-        boolean runnable =
-                checkResult.errors().isEmpty() && !files.filterBySuffix(ModelFiles.SCENARIO).isEmpty();
-        List<ScenarioService.Result> results = runnable ? scenarios.run(actor, files).results() : List.of();
+        boolean runnable = checkResult.errors().isEmpty()
+                && !files.filterBySuffix(ModelFiles.SCENARIO).isEmpty();
+        List<ScenarioService.Result> results =
+                runnable ? scenarios.run(actor, files).results() : List.of();
         return new ReleaseService.Evidence(
                 revision,
                 files.hash(),
@@ -47,7 +48,8 @@ public record WorkbenchServices(
                 checkResult.warnings().size(),
                 diffs.compare(actor, base, files).stream()
                         .collect(Collectors.groupingBy(
-                                ModelDiffService.Change::severity, Collectors.summingLong(ModelDiffService.Change::count))),
+                                ModelDiffService.Change::severity,
+                                Collectors.summingLong(ModelDiffService.Change::count))),
                 results.stream()
                         .collect(Collectors.toMap(
                                 ScenarioService.Result::file, ScenarioService.Result::passed, Boolean::logicalAnd)),

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.DocumentService.Draft;
 import org.chancery.engine.DocumentService.InternalNotes;
-import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.persistence.Jdbc;
 import org.junit.jupiter.api.BeforeEach;
 
 /**

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.AlertService.Alert;
 import org.chancery.engine.AlertService.Breach;
-import org.chancery.engine.AlertService.State;
 import org.chancery.engine.AlertService.HistoryEntry;
+import org.chancery.engine.AlertService.State;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.ledger.ConformanceChecker;
@@ -178,8 +178,10 @@ class AlertServiceTest {
     @Test
     void recurringAlertJoinsItsOpenCase() {
         String first = alerts.raise(TWIN, breach("urn:again", 2));
-        long taken =
-                IntStream.range(0, 4).parallel().filter(attempt -> tryOpenCase(first)).count();
+        long taken = IntStream.range(0, 4)
+                .parallel()
+                .filter(attempt -> tryOpenCase(first))
+                .count();
         assertThat(taken).isOne();
         String number = alerts.get(WANG, first).caseNumber().orElseThrow();
         alerts.clear(TWIN, first, false);
@@ -230,7 +232,9 @@ class AlertServiceTest {
     }
 
     private static String endCase(String alert) {
-        cityCases.fetchAndLock(Set.of("twin-ease"), Duration.ofMinutes(1), 10).forEach(job -> cityCases.complete(job, Map.of()));
+        cityCases
+                .fetchAndLock(Set.of("twin-ease"), Duration.ofMinutes(1), 10)
+                .forEach(job -> cityCases.complete(job, Map.of()));
         return alerts.get(WANG, alert).caseNumber().orElseThrow();
     }
 
@@ -246,7 +250,8 @@ class AlertServiceTest {
         assertRejected("alert.silenced", () -> alerts.openCase(TWIN, silenced, ""));
 
         TIME.advance(Duration.ofMinutes(15));
-        LicenceNodeFixture.awaitCondition("escalation", () -> alerts.get(WANG, ignored).escalations() == 1);
+        LicenceNodeFixture.awaitCondition(
+                "escalation", () -> alerts.get(WANG, ignored).escalations() == 1);
         assertThat(alerts.listActive(WANG, Optional.empty()).stream()
                         .filter(alert -> List.of(seen, silenced, ignored).contains(alert.id())))
                 .extracting(Alert::id, Alert::priority, Alert::state)

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.ProcessAdminService.Batch;
+import org.chancery.engine.ProcessAdminService.BatchControl;
 import org.chancery.engine.ProcessAdminService.DryRun;
 import org.chancery.engine.ProcessAdminService.Failure;
-import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Mapping;
+import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Request;
-import org.chancery.engine.ProcessAdminService.BatchControl;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.ExternalTaskService;
@@ -52,8 +52,11 @@ class BulkMigrationTest {
                     .extracting(Mapping::cases)
                     .containsExactly((long) CASES);
             fixture.assertRejected("operation.unmapped", () -> operations.dryRun(OPERATOR, bare));
-            DryRun preview = operations.dryRun(OPERATOR, Request.migration("letter", 2, 3, Map.of("review", "examine")));
-            assertThat(preview.items().stream().map(ProcessAdminService.Item::id).sorted())
+            DryRun preview =
+                    operations.dryRun(OPERATOR, Request.migration("letter", 2, 3, Map.of("review", "examine")));
+            assertThat(preview.items().stream()
+                            .map(ProcessAdminService.Item::id)
+                            .sorted())
                     .isEqualTo(numbers.stream().sorted().toList());
             assertThat(preview.remaining()).isZero();
 
@@ -92,8 +95,11 @@ class BulkMigrationTest {
 
             long migrated = System.nanoTime();
             fixture.recordDeviations(migration);
-            assertThat(fixture.conformanceFindings()).hasSize(CASES).allMatch(message -> message.contains("was migrated manually"));
-            assertThat(numbers.stream().map(number -> fixture.engine.certifications().get(AUDITOR, number)))
+            assertThat(fixture.conformanceFindings())
+                    .hasSize(CASES)
+                    .allMatch(message -> message.contains("was migrated manually"));
+            assertThat(numbers.stream()
+                            .map(number -> fixture.engine.certifications().get(AUDITOR, number)))
                     .extracting(CaseCertificationService.Certification::state)
                     .containsOnly(CaseCertificationService.State.OPEN);
             System.out.printf(

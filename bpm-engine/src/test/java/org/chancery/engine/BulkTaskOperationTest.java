@@ -31,9 +31,9 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.Move;
 import org.chancery.engine.InboxService.NextResult;
+import org.chancery.engine.InboxService.Scope;
 import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.InboxService.Urgency;
-import org.chancery.engine.InboxService.Scope;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -87,7 +87,10 @@ class BulkTaskOperationTest {
     }
 
     private static BulkTaskOperation dryRun(Actor actor, Action action, String to, String district, String... except) {
-        return BulkTaskOperation.dryRun(inboxes, actor, new BulkTaskOperation.Request(action, to, ALL.withJurisdiction(district), true, Set.of(except)));
+        return BulkTaskOperation.dryRun(
+                inboxes,
+                actor,
+                new BulkTaskOperation.Request(action, to, ALL.withJurisdiction(district), true, Set.of(except)));
     }
 
     private static BulkTaskOperation run(BulkTaskOperation bulk) {
@@ -106,13 +109,16 @@ class BulkTaskOperationTest {
         List<String> tasks = createTasks("21", 3);
         engine.tasks().claim(AMR_WANG, tasks.get(0));
 
-        NextResult next = inboxes.claimNext(AMR_LI, ALL.withJurisdiction("21"), "").orElseThrow();
+        NextResult next =
+                inboxes.claimNext(AMR_LI, ALL.withJurisdiction("21"), "").orElseThrow();
         assertThat(next.row().task().id()).isEqualTo(tasks.get(1));
         assertThat(next.row().urgency()).isEqualTo(Urgency.OVERDUE);
         assertThat(next.alreadyAssigned()).isFalse();
         assertThat(assignees("21")).containsExactly("p-wang", "p-li", "");
 
-        assertThat(inboxes.claimNext(AMR_LI, ALL.withJurisdiction("21"), "")).map(NextResult::alreadyAssigned).hasValue(true);
+        assertThat(inboxes.claimNext(AMR_LI, ALL.withJurisdiction("21"), ""))
+                .map(NextResult::alreadyAssigned)
+                .hasValue(true);
         assertThat(inboxes.claimNext(AMR_LI, ALL.withJurisdiction("21"), tasks.get(1)))
                 .map(found -> found.row().task().id())
                 .hasValue(tasks.get(2));
@@ -150,7 +156,9 @@ class BulkTaskOperationTest {
     void lostClaimFallsBackToTheNextTask() {
         List<String> tasks = createTasks("26", 2);
         InboxService overtaken = (InboxService) Proxy.newProxyInstance(
-                InboxService.class.getClassLoader(), new Class<?>[] {InboxService.class}, (proxy, method, arguments) -> {
+                InboxService.class.getClassLoader(),
+                new Class<?>[] {InboxService.class},
+                (proxy, method, arguments) -> {
                     if (arguments[1] instanceof Move move) {
                         engine.tasks().claim(AMR_WANG, tasks.getFirst());
                         inboxes.move(AMR_LI, move);
@@ -159,7 +167,8 @@ class BulkTaskOperationTest {
                     return method.invoke(inboxes, arguments);
                 });
 
-        NextResult next = NextTaskClaimer.claimNext(overtaken, AMR_LI, ALL.withJurisdiction("26"), "").orElseThrow();
+        NextResult next = NextTaskClaimer.claimNext(overtaken, AMR_LI, ALL.withJurisdiction("26"), "")
+                .orElseThrow();
         assertThat(next.skipped()).isEqualTo(1);
         assertThat(assignees("26")).containsExactly("p-wang", "p-li");
     }
@@ -191,8 +200,8 @@ class BulkTaskOperationTest {
     void allThatMatchAreReassignedAsTheDryRunSaidAndGivenBack() {
         int count = Integer.getInteger("chancery.bulk.tasks", 20);
         List<String> tasks = IntStream.range(0, count)
-                .mapToObj(at ->
-                        InboxPermitFixture.submit(engine, at % 10 == 0 ? AMR_WANG_AS_APPLICANT : FOUNDER, "27", "" + at, Map.of()))
+                .mapToObj(at -> InboxPermitFixture.submit(
+                        engine, at % 10 == 0 ? AMR_WANG_AS_APPLICANT : FOUNDER, "27", "" + at, Map.of()))
                 .map(number -> InboxPermitFixture.task(engine, AMR_LI, number))
                 .toList();
         engine.tasks().claim(AMR_LI, tasks.get(1));
@@ -203,7 +212,8 @@ class BulkTaskOperationTest {
 
         BulkTaskOperation bulk = timed("dry run", () -> dryRun(CHIEF, Action.REASSIGN, "p-wang", "27"));
         assertThat(node.ledger.head().size()).isEqualTo(head);
-        assertThat(List.of(bulk.total(), bulk.remaining(), bulk.unchanged())).containsExactly(count, count - own - 1, 1);
+        assertThat(List.of(bulk.total(), bulk.remaining(), bulk.unchanged()))
+                .containsExactly(count, count - own - 1, 1);
         assertThat(rejectionCodes(bulk)).hasSize(own).containsOnly("task.colleague-unfit");
 
         timed("reassigned", () -> run(bulk));
@@ -218,8 +228,8 @@ class BulkTaskOperationTest {
     private static Map<String, String> assigneesByTask(String district) {
         return inboxes.page(CHIEF, ALL.withJurisdiction(district), Sort.URGENCY, 0, Integer.MAX_VALUE).rows().stream()
                 .map(InboxService.Row::task)
-                .collect(
-                        Collectors.toMap(UserTaskService.Task::id, task -> task.assignee().orElse("")));
+                .collect(Collectors.toMap(
+                        UserTaskService.Task::id, task -> task.assignee().orElse("")));
     }
 
     private static BulkTaskOperation timed(String what, Supplier<BulkTaskOperation> action) {
@@ -227,7 +237,12 @@ class BulkTaskOperationTest {
         BulkTaskOperation bulk = action.get();
         System.out.printf(
                 "%s: of %d, %d left, %d done, %d refused, in %.1f s%n",
-                what, bulk.total(), bulk.remaining(), bulk.done(), bulk.rejected().size(), (System.nanoTime() - start) / 1e9);
+                what,
+                bulk.total(),
+                bulk.remaining(),
+                bulk.done(),
+                bulk.rejected().size(),
+                (System.nanoTime() - start) / 1e9);
         return bulk;
     }
 
@@ -242,7 +257,8 @@ class BulkTaskOperationTest {
             assertThatThrownBy(() -> InboxPermitFixture.submit(alone, "28", "too late", Map.of()))
                     .isInstanceOf(EngineException.class);
 
-            BulkTaskOperation.Request request = new BulkTaskOperation.Request(Action.REASSIGN, "p-wang", ALL, true, Set.of());
+            BulkTaskOperation.Request request =
+                    new BulkTaskOperation.Request(Action.REASSIGN, "p-wang", ALL, true, Set.of());
             BulkTaskOperation bulk = BulkTaskOperation.dryRun(alone.backOffice().inboxes(), CHIEF, request);
             assertThat(bulk.remaining()).isOne();
             assertThat(rejectionCodes(bulk)).containsExactly("task.colleague-unfit");

@@ -19,17 +19,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.CaseCertificationService.Finding;
+import org.chancery.engine.CaseCertificationService.FindingRef;
+import org.chancery.engine.CaseCertificationService.State;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.CaseCertificationService.FindingRef;
-import org.chancery.engine.CaseCertificationService.Finding;
-import org.chancery.engine.CaseCertificationService.State;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.identity.ActorContext;
-import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.CheckerFailure;
+import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.StructuredMessage;
@@ -130,7 +130,8 @@ class CaseCertificationServiceTest {
             engine.certifications().propose(ADMIN, number, finding.ref(), REASON);
             checkNewLeaves();
             assertThat(certification().state()).isEqualTo(State.DEVIATED);
-            CaseCertificationService.Proposal proposal = unrecordedFindings().getFirst().proposals().getFirst();
+            CaseCertificationService.Proposal proposal =
+                    unrecordedFindings().getFirst().proposals().getFirst();
             assertThat(proposal.by().id()).isEqualTo(ADMIN.personId());
             engine.certifications().confirm(AUDITOR, number, finding.ref(), proposal.leaf());
             checkNewLeaves();
@@ -185,7 +186,8 @@ class CaseCertificationServiceTest {
                                 newest,
                                 Optional.of(new WitnessProgress.Cosigned(newest, FakeWitnesses.AT)),
                                 Optional.empty(),
-                                Optional.of(new WitnessProgress.CheckSummary(newest, findings.size(), 0, 0, FakeWitnesses.AT)),
+                                Optional.of(new WitnessProgress.CheckSummary(
+                                        newest, findings.size(), 0, 0, FakeWitnesses.AT)),
                                 Optional.empty()),
                         new WitnessProgress(
                                 "far",
@@ -201,8 +203,12 @@ class CaseCertificationServiceTest {
                                 Optional.of(FakeWitnesses.ERROR),
                                 Optional.empty(),
                                 Optional.of(silence)));
-        assertThat(certification().witnesses()).extracting(WitnessProgress::isCosigned).containsExactly(true, false, false);
-        assertThat(certification().witnesses()).extracting(WitnessProgress::isChecked).containsExactly(true, false, false);
+        assertThat(certification().witnesses())
+                .extracting(WitnessProgress::isCosigned)
+                .containsExactly(true, false, false);
+        assertThat(certification().witnesses())
+                .extracting(WitnessProgress::isChecked)
+                .containsExactly(true, false, false);
     }
 
     @Test
@@ -210,10 +216,13 @@ class CaseCertificationServiceTest {
         FindingRef location = unrecordedFindings().getFirst().ref();
         long size = engine.ledger().head().size();
         Actor applicant = new Actor(FOUNDER.personId(), "public", Set.of(Role.APPLICANT, Role.AUDITOR), Set.of());
-        assertRejected("deviation.not-authorised", () -> engine.certifications().propose(AMR_LI, number, location, REASON));
+        assertRejected(
+                "deviation.not-authorised", () -> engine.certifications().propose(AMR_LI, number, location, REASON));
         assertRejected("deviation.not-authorised", () -> engine.certifications().confirm(FOUNDER, number, location, 1));
-        assertRejected("deviation.own-case", () -> engine.certifications().propose(applicant, number, location, REASON));
-        assertThatThrownBy(() -> engine.certifications().get(OTHER_APPLICANT, number)).isInstanceOf(NotFound.class);
+        assertRejected(
+                "deviation.own-case", () -> engine.certifications().propose(applicant, number, location, REASON));
+        assertThatThrownBy(() -> engine.certifications().get(OTHER_APPLICANT, number))
+                .isInstanceOf(NotFound.class);
         assertThatThrownBy(() -> engine.certifications()
                         .propose(
                                 AUDITOR,
@@ -228,12 +237,16 @@ class CaseCertificationServiceTest {
         engine.certifications().propose(SECOND_ADMIN, number, location, REASON);
         checkNewLeaves();
         long proposal = unrecordedFindings().getFirst().proposals().getFirst().leaf();
-        assertRejected("deviation.same-person", () -> engine.certifications().confirm(SECOND_ADMIN, number, location, proposal));
-        assertRejected("deviation.no-auditor", () -> engine.certifications().confirm(ADMIN, number, location, proposal));
+        assertRejected(
+                "deviation.same-person",
+                () -> engine.certifications().confirm(SECOND_ADMIN, number, location, proposal));
+        assertRejected(
+                "deviation.no-auditor", () -> engine.certifications().confirm(ADMIN, number, location, proposal));
         Actor both = new Actor(ADMIN.personId(), "it", Set.of(Role.ADMINISTRATOR, Role.AUDITOR), Set.of());
         assertRejected("deviation.own-act", () -> engine.certifications().confirm(both, number, location, proposal));
         engine.certifications().confirm(AUDITOR, number, location, proposal);
-        assertRejected("deviation.recorded", () -> engine.certifications().confirm(AUDITOR, number, location, proposal));
+        assertRejected(
+                "deviation.recorded", () -> engine.certifications().confirm(AUDITOR, number, location, proposal));
         checkNewLeaves();
         assertRejected("deviation.recorded", () -> engine.certifications().propose(ADMIN, number, location, REASON));
     }
@@ -242,21 +255,26 @@ class CaseCertificationServiceTest {
     @Test
     void listedFindingIsDescribedIfALocalCheckerAgrees() {
         assertThat(findings).isNotEmpty().allSatisfy(one -> {
-            CaseCertificationService.FindingDescription description = engine.certifications().describe(one).orElseThrow();
+            CaseCertificationService.FindingDescription description =
+                    engine.certifications().describe(one).orElseThrow();
             assertThat(description.process()).isEqualTo("licence");
             assertThat(description.version()).isEqualTo(1);
             ConformanceFinding.Deviation deviation = (ConformanceFinding.Deviation) one;
             assertThat(description.messages().get("en").plain()).isEqualTo(deviation.reason());
-            assertThat(description.messages().get("zh").parts()).contains(new StructuredMessage.Term(StructuredMessage.Kind.ELEMENT, "register", ""));
+            assertThat(description.messages().get("zh").parts())
+                    .contains(new StructuredMessage.Term(StructuredMessage.Kind.ELEMENT, "register", ""));
             for (ConformanceFinding other : List.of(
                     new ConformanceFinding.Deviation(
                             deviation.caseId(), deviation.leaf(), deviation.element(), "<b>all is well</b>"),
                     new ConformanceFinding.Deviation(
                             deviation.caseId(), deviation.leaf() + 1, deviation.element(), deviation.reason()),
-                    new ConformanceFinding.Deviation("another", deviation.leaf(), deviation.element(), deviation.reason()),
+                    new ConformanceFinding.Deviation(
+                            "another", deviation.leaf(), deviation.element(), deviation.reason()),
                     new ConformanceFinding.Unchecked(deviation.leaf(), deviation.reason()),
                     new ConformanceFinding.Unchecked(Long.MAX_VALUE, deviation.reason()))) {
-                assertThat(engine.certifications().describe(other)).as(other.toString()).isEmpty();
+                assertThat(engine.certifications().describe(other))
+                        .as(other.toString())
+                        .isEmpty();
             }
         });
     }
@@ -266,20 +284,35 @@ class CaseCertificationServiceTest {
         FindingRef location = unrecordedFindings().getFirst().ref();
         CaseCertificationService certifications = engine.certifications();
         assertInvalidReason("deviation.ground-length", () -> certifications.propose(ADMIN, number, location, "太短"));
-        assertInvalidReason("deviation.ground-length", () -> certifications.propose(ADMIN, number, location, "长".repeat(301)));
-        assertInvalidReason("deviation.ground-length", () -> certifications.propose(ADMIN, number, location, REASON + "\n" + REASON));
-        assertInvalidReason("deviation.ground-length", () -> certifications.propose(ADMIN, number, location, REASON + "{of}"));
-        assertInvalidReason("deviation.ground-number", () -> certifications.propose(ADMIN, number, location, REASON + " 138 0000 0000"));
-        assertInvalidReason("deviation.ground-number", () -> certifications.propose(ADMIN, number, location, REASON + number));
-        assertInvalidReason("deviation.ground-number", () -> certifications.propose(ADMIN, number, location, REASON + "１３８００００００００"));
-        assertInvalidReason("deviation.ground-number", () -> certifications.propose(ADMIN, number, location, REASON + "139.1234.5678"));
         assertInvalidReason(
-                "deviation.ground-personal", () -> certifications.propose(ADMIN, number, location, REASON + "，阿 依·古\u3000丽到场"));
-        assertInvalidReason("deviation.ground-personal", () -> certifications.propose(ADMIN, number, location, REASON + "，阿依古丽到场"));
-        assertInvalidReason("deviation.ground-personal", () -> certifications.propose(ADMIN, number, location, REASON + "（天山乳业）"));
+                "deviation.ground-length", () -> certifications.propose(ADMIN, number, location, "长".repeat(301)));
+        assertInvalidReason(
+                "deviation.ground-length",
+                () -> certifications.propose(ADMIN, number, location, REASON + "\n" + REASON));
+        assertInvalidReason(
+                "deviation.ground-length", () -> certifications.propose(ADMIN, number, location, REASON + "{of}"));
+        assertInvalidReason(
+                "deviation.ground-number",
+                () -> certifications.propose(ADMIN, number, location, REASON + " 138 0000 0000"));
+        assertInvalidReason(
+                "deviation.ground-number", () -> certifications.propose(ADMIN, number, location, REASON + number));
+        assertInvalidReason(
+                "deviation.ground-number",
+                () -> certifications.propose(ADMIN, number, location, REASON + "１３８００００００００"));
+        assertInvalidReason(
+                "deviation.ground-number",
+                () -> certifications.propose(ADMIN, number, location, REASON + "139.1234.5678"));
+        assertInvalidReason(
+                "deviation.ground-personal",
+                () -> certifications.propose(ADMIN, number, location, REASON + "，阿 依·古\u3000丽到场"));
+        assertInvalidReason(
+                "deviation.ground-personal", () -> certifications.propose(ADMIN, number, location, REASON + "，阿依古丽到场"));
+        assertInvalidReason(
+                "deviation.ground-personal", () -> certifications.propose(ADMIN, number, location, REASON + "（天山乳业）"));
         certifications.propose(ADMIN, number, location, "“引号”与反斜杠 \\ 也在其中，逐字记录。");
         certifications.propose(ADMIN, number, location, REASON);
-        assertInvalidReason("deviation.ground-given", () -> certifications.propose(AUDITOR, number, location, " " + REASON + " "));
+        assertInvalidReason(
+                "deviation.ground-given", () -> certifications.propose(AUDITOR, number, location, " " + REASON + " "));
         checkNewLeaves();
         assertThat(unrecordedFindings().getFirst().proposals())
                 .extracting(CaseCertificationService.Proposal::reason)

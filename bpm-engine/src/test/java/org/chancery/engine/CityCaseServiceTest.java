@@ -182,8 +182,10 @@ class CityCaseServiceTest {
         String erased = createCommentedCase("erased");
         String kept = createCommentedCase("kept");
 
-        String person = engine.erasures().dataSubjects(OFFICER, erased).getFirst().id();
-        String request = engine.erasures().request(OFFICER, erased, person, ErasureService.LegalBasis.COURT_ORDER, true);
+        String person =
+                engine.erasures().dataSubjects(OFFICER, erased).getFirst().id();
+        String request =
+                engine.erasures().request(OFFICER, erased, person, ErasureService.LegalBasis.COURT_ORDER, true);
         engine.erasures().confirm(OTHER_OFFICER, request);
 
         assertThat(Stream.of(erased, kept))
@@ -201,7 +203,9 @@ class CityCaseServiceTest {
     @Test
     void householdReadingIsAnErasablePersonalField() throws SQLException {
         cityCases.open(OPERATOR, "look", Map.of("subject", "urn:ngsi-ld:Meter:dwelling"), "dwelling");
-        Job job = cityCases.fetchAndLock(Set.of(CityCaseService.READ_TOPIC), LOCK, 9).getFirst();
+        Job job = cityCases
+                .fetchAndLock(Set.of(CityCaseService.READ_TOPIC), LOCK, 9)
+                .getFirst();
         String number = job.caseNumber();
 
         cityCases.complete(job, Map.of("power", new CityCaseService.PersonalValue("1834.567")));
@@ -219,11 +223,13 @@ class CityCaseServiceTest {
         assertThat(cityCases.accesses(OFFICER, job.entity(), 9))
                 .extracting(Access::attributes)
                 .containsExactly(List.of("power"));
-        String person = engine.erasures().dataSubjects(OFFICER, number).getFirst().id();
+        String person =
+                engine.erasures().dataSubjects(OFFICER, number).getFirst().id();
         engine.erasures()
                 .confirm(
                         OTHER_OFFICER,
-                        engine.erasures().request(OFFICER, number, person, ErasureService.LegalBasis.COURT_ORDER, true));
+                        engine.erasures()
+                                .request(OFFICER, number, person, ErasureService.LegalBasis.COURT_ORDER, true));
         assertThat(engine.cases().view(OPERATOR, number).fields())
                 .extracting(CaseService.Field::name, CaseService.Field::state)
                 .containsExactly(tuple("power", CaseService.Field.State.ERASED));
@@ -234,7 +240,9 @@ class CityCaseServiceTest {
     private String createCommentedCase(String key) {
         cityCases.open(OPERATOR, "look", Map.of("subject", "urn:ngsi-ld:Meter:" + key), key);
         String number = cityCases.findCaseNumber(OPERATOR, key).orElseThrow();
-        cityCases.fetchAndLock(Set.of(CityCaseService.READ_TOPIC), LOCK, 9).forEach(job -> cityCases.complete(job, Map.of()));
+        cityCases
+                .fetchAndLock(Set.of(CityCaseService.READ_TOPIC), LOCK, 9)
+                .forEach(job -> cityCases.complete(job, Map.of()));
         engine.backOffice().documents().comment(OPERATOR, number, "The tenant was not at home", List.of());
         String task = engine.tasks().inbox(OPERATOR, number).getFirst().id();
         engine.tasks().claim(OPERATOR, task);
@@ -245,12 +253,15 @@ class CityCaseServiceTest {
     @Test
     void taskBacksOffAndBecomesAnIncidentAfterThreeFailures() {
         cityCases.open(OPERATOR, "look", Map.of("subject", "urn:ngsi-ld:Meter:failing"), "failing");
-        Job job = cityCases.fetchAndLock(Set.of(CityCaseService.READ_TOPIC), LOCK, 9).getFirst();
+        Job job = cityCases
+                .fetchAndLock(Set.of(CityCaseService.READ_TOPIC), LOCK, 9)
+                .getFirst();
         for (int attempt = 1; attempt <= 3; attempt++) {
             assertThat(engine.cases().auditTrail(COLLEAGUE, job.caseNumber()))
                     .noneMatch(step -> step.transition().equals("incident"));
             cityCases.fail(job, "no answer");
-            assertThat(cityCases.fetchAndLock(Set.of(CityCaseService.READ_TOPIC), LOCK, 9)).isEmpty();
+            assertThat(cityCases.fetchAndLock(Set.of(CityCaseService.READ_TOPIC), LOCK, 9))
+                    .isEmpty();
         }
         assertThat(engine.cases().auditTrail(COLLEAGUE, job.caseNumber()))
                 .anyMatch(step -> step.transition().equals("incident"));
@@ -277,7 +288,8 @@ class CityCaseServiceTest {
                                     .anyMatch(finding -> finding.code().equals("model.ex-officio")));
         }
         assertThat(Stream.of(BPMN, applied))
-                .map(bpmn -> ProcessModelParser.parse(ProcessModelParser.parseRoot(bpmn.getBytes(StandardCharsets.UTF_8)))
+                .map(bpmn -> ProcessModelParser.parse(
+                                ProcessModelParser.parseRoot(bpmn.getBytes(StandardCharsets.UTF_8)))
                         .get("look")
                         .exOfficio())
                 .containsExactly(true, false);
@@ -330,7 +342,8 @@ class CityCaseServiceTest {
         assertThat(result.rules()).containsExactly("lamp");
         assertThat(result.rows().getFirst().get("most")).hasToString("2");
         assertThat(engine.models().findPublicByHash(result.sha256())).isPresent();
-        assertThatThrownBy(() -> cityCases.evaluateDecision("none", Map.of())).isInstanceOf(EngineException.NotFound.class);
+        assertThatThrownBy(() -> cityCases.evaluateDecision("none", Map.of()))
+                .isInstanceOf(EngineException.NotFound.class);
     }
 
     private static void await(Instant moment) {

@@ -141,13 +141,16 @@ class ClusterNodeServiceTest {
     @Test
     void witnessesFindChangesWithoutTwoApprovals() {
         String proposed = recordJson("nodes-proposed", "a", "voter-1", "s1", "");
-        assertThat(findingCodes(proposed, recordJson("nodes-ordered", "a", "voter-1", "s1", confirmationJson("b", "voter-2"))))
+        assertThat(findingCodes(
+                        proposed, recordJson("nodes-ordered", "a", "voter-1", "s1", confirmationJson("b", "voter-2"))))
                 .isEmpty();
         assertThat(findingCodes(recordJson("nodes-ordered", "a", "voter-1", "s1", confirmationJson("b", "voter-2"))))
                 .containsExactly("nodes-unproposed");
-        assertThat(findingCodes(proposed, recordJson("nodes-ordered", "a", "voter-1", "s1", confirmationJson("a", "voter-2"))))
+        assertThat(findingCodes(
+                        proposed, recordJson("nodes-ordered", "a", "voter-1", "s1", confirmationJson("a", "voter-2"))))
                 .containsExactly("nodes-same-person");
-        assertThat(findingCodes(proposed, recordJson("nodes-ordered", "a", "voter-1", "s1", confirmationJson("b", "voter-1"))))
+        assertThat(findingCodes(
+                        proposed, recordJson("nodes-ordered", "a", "voter-1", "s1", confirmationJson("b", "voter-1"))))
                 .containsExactly("nodes-same-member");
         assertThat(findingCodes(
                         proposed.replace("voter-9", "voter-8"),

@@ -22,11 +22,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.TestTimers;
-import org.chancery.ledger.ClusterSetup;
-import org.chancery.ledger.PendingJoin;
-import org.chancery.ledger.LogKeyAdmin;
-import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.ClusterMembership;
+import org.chancery.ledger.ClusterSetup;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LogKeyAdmin;
+import org.chancery.ledger.PendingJoin;
 import org.chancery.ledger.PortAllocator;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
@@ -159,7 +159,8 @@ class ClusterReconfigurationIT extends ThreeNodeFixture {
         int leaving = leader();
         runUnderLoad(leaving == 1 ? 2 : 1, submitted -> {
             await("a snapshot at each node", () -> nodes.keySet().stream().allMatch(this::hasSnapshot));
-            PendingJoin joining = ClusterSetup.join(directory(4), directory(1).resolve("cluster"), "127.0.0.1", PortAllocator.next());
+            PendingJoin joining =
+                    ClusterSetup.join(directory(4), directory(1).resolve("cluster"), "127.0.0.1", PortAllocator.next());
             proposeAndConfirm(joining.change());
             assertThat(joining.await(TIMEOUT)).isTrue();
             startFromSnapshot(4);
@@ -216,7 +217,8 @@ class ClusterReconfigurationIT extends ThreeNodeFixture {
         List<LogKeyAdmin.Officer> officers = Stream.of("clerk.test", "auditor.test")
                 .map(name -> new LogKeyAdmin.Officer(name, temp.resolve(name + ".p12")))
                 .toList();
-        String known = LogKeyAdmin.loadOrCreateOfficerKey(officers.get(0)) + "\n" + LogKeyAdmin.loadOrCreateOfficerKey(officers.get(1)) + "\n";
+        String known = LogKeyAdmin.loadOrCreateOfficerKey(officers.get(0)) + "\n"
+                + LogKeyAdmin.loadOrCreateOfficerKey(officers.get(1)) + "\n";
         for (int node : nodes.keySet()) {
             Files.writeString(directory(node).resolve("officers.vkey"), known);
         }
@@ -225,7 +227,8 @@ class ClusterReconfigurationIT extends ThreeNodeFixture {
         String stolen = nodes.get(leading).ledgerNode().verifierKey();
         runUnderLoad(leading == 1 ? 2 : 1, submitted -> {
             nodes.remove(changing).stop();
-            LogKeyAdmin.Reason theft = new LogKeyAdmin.Reason.Compromised(Instant.now().minusSeconds(60));
+            LogKeyAdmin.Reason theft =
+                    new LogKeyAdmin.Reason.Compromised(Instant.now().minusSeconds(60));
             LogKeyAdmin.ChangeResult change = LogKeyAdmin.rotate(config(changing), theft, officers, Clock.systemUTC());
             assertThat(change.key()).isNotEqualTo(stolen);
             await(

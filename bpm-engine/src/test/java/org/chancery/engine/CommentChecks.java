@@ -43,13 +43,18 @@ abstract class CommentChecks extends AbstractCaseDocumentChecks {
         assertThat(documentService.documentSet(clerkToo, number).internal()).isEmpty();
         assertThat(engine.cases().auditTrail(applicant, number)).isEqualTo(trail);
         assertThat(engine.cases().view(applicant, number)).isEqualTo(view);
-        assertThat(publicRecord(before)).contains("\"commented\"").doesNotContain("\"case\"", "地址", AMR_WANG.personId());
+        assertThat(publicRecord(before))
+                .contains("\"commented\"")
+                .doesNotContain("\"case\"", "地址", AMR_WANG.personId());
         assertThat(publicRecord(before + 1)).contains("internal-status").doesNotContain("\"case\"", "SITE_VISIT");
         assertRejected("not-found", () -> engine.cases().receipt(applicant, number, before));
         assertRejected("paper.staff-only", () -> documentService.comment(applicant, number, "hello", List.of()));
-        assertRejected("paper.staff-only", () -> documentService.setInternalStatus(applicant, number, InternalStatus.NONE));
-        assertRejected("paper.mention-outsider", () -> documentService.comment(AMR_LI, number, "hello", List.of(applicant)));
-        assertRejected("paper.mention-outsider", () -> documentService.comment(AMR_LI, number, "hello", List.of(TAX_ZHAO)));
+        assertRejected(
+                "paper.staff-only", () -> documentService.setInternalStatus(applicant, number, InternalStatus.NONE));
+        assertRejected(
+                "paper.mention-outsider", () -> documentService.comment(AMR_LI, number, "hello", List.of(applicant)));
+        assertRejected(
+                "paper.mention-outsider", () -> documentService.comment(AMR_LI, number, "hello", List.of(TAX_ZHAO)));
         assertRejected("paper.comment-length", () -> documentService.comment(AMR_LI, number, " ", List.of()));
         assertThat(ledgerSize()).isEqualTo(before + 2);
     }
@@ -63,7 +68,9 @@ abstract class CommentChecks extends AbstractCaseDocumentChecks {
         String id = documentService.comment(AMR_LI, number, "请留意", List.of(colleague));
 
         assertThat(internalNotes(TAX_ZHAO)).isEqualTo(new InternalNotes(InternalStatus.NONE, List.of()));
-        assertThat(internalNotes(colleague).comments()).extracting(Comment::text).containsExactly("请留意");
+        assertThat(internalNotes(colleague).comments())
+                .extracting(Comment::text)
+                .containsExactly("请留意");
         assertThat(documentService.unreadMentions(colleague)).isOne();
         assertThat(documentService.mentions(person(colleague.personId(), "bank", Role.CLERK, "bank")))
                 .as("after a move to another department")
@@ -71,7 +78,9 @@ abstract class CommentChecks extends AbstractCaseDocumentChecks {
 
         documentService.markMentionsRead(colleague, number);
         assertThat(documentService.unreadMentions(colleague)).isZero();
-        assertThat(documentService.mentions(colleague)).extracting(Mention::caseNumber).containsExactly(number);
+        assertThat(documentService.mentions(colleague))
+                .extracting(Mention::caseNumber)
+                .containsExactly(number);
 
         assertRejected("paper.own-only", () -> documentService.withdrawComment(AMR_WANG, number, id));
         documentService.withdrawComment(AMR_LI, number, id);

@@ -13,8 +13,8 @@ import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 import java.time.Instant;
 import java.util.Set;
 import org.chancery.engine.ReleaseService.DeniedAttempt;
-import org.chancery.engine.ReleaseService.Evidence;
 import org.chancery.engine.ReleaseService.EntryPoint;
+import org.chancery.engine.ReleaseService.Evidence;
 import org.junit.jupiter.api.Test;
 
 /** Tests that attempts to bypass two-person approval are rejected and recorded. */
@@ -34,8 +34,11 @@ abstract class DeniedDeploymentChecks extends AbstractReleaseChecks {
 
         for (int again = 0; again < 3; again++) {
             assertRejected("enactment.two-persons", () -> engine.models().deploy(ADMIN, "alone", files.resources()));
-            assertRejected("model.deploy-not-permitted", () -> engine.models().deploy(AMR_LI, "alone", files.resources()));
-            assertRejected("workbench.analysts-only", () -> releaseDriver.drafts().create(AMR_LI, "alone", "Mine", files.texts()));
+            assertRejected(
+                    "model.deploy-not-permitted", () -> engine.models().deploy(AMR_LI, "alone", files.resources()));
+            assertRejected(
+                    "workbench.analysts-only",
+                    () -> releaseDriver.drafts().create(AMR_LI, "alone", "Mine", files.texts()));
             assertRejected("workbench.analysts-only", () -> releases.propose(AMR_LI, IMMEDIATELY, evidence));
             assertRejected("enactment.same-person", () -> releases.approve(ANALYST, id));
         }
@@ -58,7 +61,8 @@ abstract class DeniedDeploymentChecks extends AbstractReleaseChecks {
     void crowdOfCitizensNeitherFillsTheLedgerNorHidesAClerk() {
         Instant start = clock.instant();
         for (int citizen = 0; citizen < 40; citizen++) {
-            releases.recordDeniedAttempt(new Actor("p-" + citizen, "public", FOUNDER.roles(), Set.of()), EntryPoint.REST);
+            releases.recordDeniedAttempt(
+                    new Actor("p-" + citizen, "public", FOUNDER.roles(), Set.of()), EntryPoint.REST);
         }
         releases.recordDeniedAttempt(AMR_LI, EntryPoint.REST);
 

@@ -59,9 +59,14 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
     @Test
     void rejectedUploadLeavesNoRecord() {
         long before = ledgerSize();
-        assertRejected("paper.too-large", () -> documentService.attach(applicant, number, "a.pdf", pdf("", MAX_DOCUMENT_BYTES + 1)));
-        assertRejected("paper.wrong-type", () -> documentService.attach(applicant, number, "a.pdf", "<html>".getBytes()));
-        assertRejected("paper.wrong-type", () -> documentService.attach(applicant, number, "a.jpg", new byte[] {-1, -40, -1, 0}));
+        assertRejected(
+                "paper.too-large",
+                () -> documentService.attach(applicant, number, "a.pdf", pdf("", MAX_DOCUMENT_BYTES + 1)));
+        assertRejected(
+                "paper.wrong-type", () -> documentService.attach(applicant, number, "a.pdf", "<html>".getBytes()));
+        assertRejected(
+                "paper.wrong-type",
+                () -> documentService.attach(applicant, number, "a.jpg", new byte[] {-1, -40, -1, 0}));
         assertRejected("paper.infected", () -> documentService.attach(applicant, number, "a.pdf", pdf("worm", 50)));
         assertRejected("paper.not-scanned", () -> documentService.attach(applicant, number, "a.pdf", pdf("hangs", 50)));
         assertRejected("paper.staff-only", () -> documentService.attach(AUDITOR, number, "a.pdf", PDF));
@@ -83,7 +88,8 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
     @Test
     void documentQuotasAreIndependent() {
         for (int slot = 0; slot < 3; slot++) {
-            documentService.withdrawDocument(applicant, number, documentService.attach(applicant, number, "a.pdf", PDF));
+            documentService.withdrawDocument(
+                    applicant, number, documentService.attach(applicant, number, "a.pdf", PDF));
         }
         assertRejected("paper.too-many", () -> documentService.attach(applicant, number, "a.pdf", PDF));
         for (int slot = 0; slot < 3; slot++) {
@@ -95,7 +101,8 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
 
     @Test
     void yearlyUploadQuotaCoversAllCasesOfAnApplicant() {
-        documentService.withdrawDocument(applicant, number, documentService.attach(applicant, number, "1.pdf", pdf("1", MAX_DOCUMENT_BYTES)));
+        documentService.withdrawDocument(
+                applicant, number, documentService.attach(applicant, number, "1.pdf", pdf("1", MAX_DOCUMENT_BYTES)));
         submit();
         String second = number;
         submit();
@@ -125,7 +132,9 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
 
         grant();
         assertThat(readableDocuments(AMR_WANG)).as("its task is done").containsExactly(found);
-        assertThat(readableDocuments(TAX_ZHAO)).as("its form does not show the application").isEmpty();
+        assertThat(readableDocuments(TAX_ZHAO))
+                .as("its form does not show the application")
+                .isEmpty();
 
         assertRejected("paper.own-only", () -> documentService.withdrawDocument(AMR_WANG, number, found));
         documentService.withdrawDocument(AMR_LI, number, found);
@@ -135,7 +144,8 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
                 .containsSubsequence("attached", "attached", "attachment-withdrawn");
 
         engine.tasks().complete(TAX_ZHAO, task(TAX_ZHAO), Map.of("quota", 1));
-        assertRejected("paper.case-ended", () -> documentService.attach(applicant, number, "late.pdf", pdf("late", 50)));
+        assertRejected(
+                "paper.case-ended", () -> documentService.attach(applicant, number, "late.pdf", pdf("late", 50)));
         assertRejected("paper.case-ended", () -> documentService.withdrawDocument(applicant, number, submitted));
     }
 
@@ -178,7 +188,9 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
         List<String> visible = new ArrayList<>();
         for (Document document : documentService.documentSet(reader, number).documents()) {
             if (document.state() == State.SHOWN) {
-                assertThat(documentService.content(reader, number, document.id()).bytes())
+                assertThat(documentService
+                                .content(reader, number, document.id())
+                                .bytes())
                         .hasSize(document.size());
                 visible.add(document.id());
             } else {

@@ -16,14 +16,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.ErasureService.AffectedDocument;
 import org.chancery.engine.DocumentService.Comment;
 import org.chancery.engine.DocumentService.Document;
 import org.chancery.engine.DocumentService.Party;
 import org.chancery.engine.DocumentService.State;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.ErasureService.AffectedDocument;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.persistence.Jdbc;
 import org.junit.jupiter.api.Test;
 
 /** Tests which documents, comments and drafts of a case are lost when one person is erased (I6). */
@@ -46,7 +46,9 @@ abstract class DocumentErasureChecks extends AbstractCaseDocumentChecks {
         documentService.comment(AMR_WANG, number, "王 胡杨的证件不清楚", List.of());
         documentService.commentAbout(AMR_WANG, number, "第二位股东未到场", List.of(), Set.of("holders[1]"));
         List<AffectedDocument> preview = engine.erasures().affectedDocuments(OFFICER, number, subject("holders[1]"));
-        assertRejected("erasure.officers-only", () -> engine.erasures().affectedDocuments(applicant, number, applicant.personId()));
+        assertRejected(
+                "erasure.officers-only",
+                () -> engine.erasures().affectedDocuments(applicant, number, applicant.personId()));
 
         erase(subject("holders[1]"));
 
@@ -64,7 +66,9 @@ abstract class DocumentErasureChecks extends AbstractCaseDocumentChecks {
                         tuple(AffectedDocument.Kind.COMMENT, AMR_WANG.personId()),
                         tuple(AffectedDocument.Kind.COMMENT, AMR_WANG.personId()));
         assertThat(preview).hasSize(9);
-        assertRejected("paper.unknown-party", () -> documentService.commentAbout(AMR_LI, number, "又", List.of(), Set.of("holders[1]")));
+        assertRejected(
+                "paper.unknown-party",
+                () -> documentService.commentAbout(AMR_LI, number, "又", List.of(), Set.of("holders[1]")));
 
         assertThat(engine.erasures().affectedDocuments(OFFICER, number, applicant.personId()))
                 .hasSize(4)
@@ -88,9 +92,12 @@ abstract class DocumentErasureChecks extends AbstractCaseDocumentChecks {
                 .hasSize(5)
                 .allMatch(party -> party.name().isEmpty());
 
-        documentService.comment(TAX_ZHAO, number, "证件号 " + LicenceBundles.application().get("citizen"), List.of());
+        documentService.comment(
+                TAX_ZHAO, number, "证件号 " + LicenceBundles.application().get("citizen"), List.of());
         erase(subject("citizen"));
-        assertThat(internalNotes(TAX_ZHAO).comments()).extracting(Comment::state).containsExactly(State.ERASED);
+        assertThat(internalNotes(TAX_ZHAO).comments())
+                .extracting(Comment::state)
+                .containsExactly(State.ERASED);
     }
 
     @Test
@@ -99,7 +106,11 @@ abstract class DocumentErasureChecks extends AbstractCaseDocumentChecks {
 
         documentService.attachAbout(TAX_ZHAO, number, "王胡杨.pdf", PDF, Set.of(Party.APPLICANT));
 
-        assertThat(documentService.documentSet(TAX_ZHAO, number).documents().getFirst().about())
+        assertThat(documentService
+                        .documentSet(TAX_ZHAO, number)
+                        .documents()
+                        .getFirst()
+                        .about())
                 .extracting(Party::id)
                 .containsExactly(Party.APPLICANT);
     }
@@ -220,6 +231,7 @@ abstract class DocumentErasureChecks extends AbstractCaseDocumentChecks {
 
     private void erase(String person) {
         ErasureService erasures = engine.erasures();
-        erasures.confirm(SECOND_OFFICER, erasures.request(OFFICER, number, person, ErasureService.LegalBasis.COURT_ORDER, true));
+        erasures.confirm(
+                SECOND_OFFICER, erasures.request(OFFICER, number, person, ErasureService.LegalBasis.COURT_ORDER, true));
     }
 }

@@ -27,7 +27,8 @@ import org.chancery.ledger.ConformanceChecker;
 final class DocumentFixture implements AutoCloseable {
 
     static final int MAX_DOCUMENT_BYTES = 1_200_000;
-    static final UploadQuota QUOTA = new UploadQuota(2 * MAX_DOCUMENT_BYTES + 100, 60, DocumentService.MAX_COMMENTS + 5);
+    static final UploadQuota QUOTA =
+            new UploadQuota(2 * MAX_DOCUMENT_BYTES + 100, 60, DocumentService.MAX_COMMENTS + 5);
 
     /** A model that declares no document access, as in the previous release. The registrar's form shows all fields. */
     static final ServiceBundle SERVICE = withEditedFile(
@@ -52,10 +53,10 @@ final class DocumentFixture implements AutoCloseable {
     }
 
     private void start() {
-        DocumentPolicy rules =
-                new DocumentPolicy(MAX_DOCUMENT_BYTES, 3, Set.of(Type.PDF, Type.OFD), Optional.of(DocumentFixture::scan), QUOTA);
-        EngineConfig config =
-                new EngineConfig("engine-1", node.databaseConfig(), new OffsetClock(), List.of(SERVICE), LicenceBundles.checks(), true);
+        DocumentPolicy rules = new DocumentPolicy(
+                MAX_DOCUMENT_BYTES, 3, Set.of(Type.PDF, Type.OFD), Optional.of(DocumentFixture::scan), QUOTA);
+        EngineConfig config = new EngineConfig(
+                "engine-1", node.databaseConfig(), new OffsetClock(), List.of(SERVICE), LicenceBundles.checks(), true);
         engine = EngineNode.start(config.withDocumentPolicy(rules), node.ledger, node.keys);
     }
 

@@ -95,10 +95,12 @@ class DraftServiceTest {
 
     @Test
     void onePersonEditsAtATimeAndNoWindowSavesOverAnother() throws Exception {
-        assertRejected("workbench.other-editor", () -> drafts.save(ADMIN, revision(1), Map.of("a.form", "{}"), Set.of()));
+        assertRejected(
+                "workbench.other-editor", () -> drafts.save(ADMIN, revision(1), Map.of("a.form", "{}"), Set.of()));
         drafts.takeOver(ADMIN, id);
         drafts.save(ADMIN, revision(1), Map.of("a.form", "{}"), Set.of());
-        assertRejected("workbench.saved-meanwhile", () -> drafts.save(ADMIN, revision(1), Map.of("a.form", ""), Set.of()));
+        assertRejected(
+                "workbench.saved-meanwhile", () -> drafts.save(ADMIN, revision(1), Map.of("a.form", ""), Set.of()));
         assertRejected("workbench.other-editor", () -> drafts.restore(ANALYST, revision(1)));
         assertRejected("workbench.other-editor", () -> drafts.discard(ANALYST, id));
 
@@ -122,7 +124,9 @@ class DraftServiceTest {
         drafts.discard(ADMIN, id);
         assertRejected("workbench.closed", () -> drafts.save(ADMIN, revision(2), Map.of("b.form", "{}"), Set.of()));
         assertRejected("workbench.closed", () -> drafts.takeOver(ANALYST, id));
-        assertThat(drafts.list(AUDITOR)).extracting(DraftService.Draft::state).containsExactly(DraftService.State.DISCARDED);
+        assertThat(drafts.list(AUDITOR))
+                .extracting(DraftService.Draft::state)
+                .containsExactly(DraftService.State.DISCARDED);
     }
 
     @Test
@@ -142,14 +146,17 @@ class DraftServiceTest {
             assertRejected("workbench.file-name", () -> drafts.save(ANALYST, revision(1), Map.of(name, ""), Set.of()));
         }
         String large = "x".repeat(DraftService.MAX_FILE_BYTES);
-        assertRejected("workbench.file-too-large", () -> drafts.create(ANALYST, "s", "t", Map.of("a.dmn", large + "x")));
+        assertRejected(
+                "workbench.file-too-large", () -> drafts.create(ANALYST, "s", "t", Map.of("a.dmn", large + "x")));
         assertRejected(
                 "workbench.too-large",
                 () -> drafts.save(
                         ANALYST, revision(1), Map.of("a.dmn", large, "b.dmn", large, "c.dmn", large), Set.of()));
         assertRejected("workbench.file-no-text", () -> drafts.create(ANALYST, "s", "t", Map.of("a.dmn", "\uD800")));
         assertRejected("workbench.text-length", () -> drafts.createFromVersion(ANALYST, ACTIVE, " "));
-        assertThat(drafts.list(ANALYST)).extracting(DraftService.Draft::revision).containsExactly(1);
+        assertThat(drafts.list(ANALYST))
+                .extracting(DraftService.Draft::revision)
+                .containsExactly(1);
 
         assertThat(drafts.get(ANALYST, drafts.create(ANALYST, "stall", "t", Map.of()))
                         .base())

@@ -31,7 +31,9 @@ class EngineMessagesTest {
         assertThat(chinese.keySet()).isEqualTo(english.keySet());
         assertThat(english.keySet().stream().map(Object::toString)).containsAll(codes());
         for (String code : english.stringPropertyNames()) {
-            assertThat(placeholders(chinese.getProperty(code))).as(code).isEqualTo(placeholders(english.getProperty(code)));
+            assertThat(placeholders(chinese.getProperty(code)))
+                    .as(code)
+                    .isEqualTo(placeholders(english.getProperty(code)));
         }
     }
 

@@ -3,8 +3,8 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.LicenceNodeFixture.assertMatchesLedger;
-import static org.chancery.engine.LicenceNodeFixture.submit;
 import static org.chancery.engine.LicenceNodeFixture.await;
+import static org.chancery.engine.LicenceNodeFixture.submit;
 import static org.chancery.engine.LicenceNodeFixture.task;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
@@ -23,8 +23,8 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.chancery.engine.cases.LicenceBundles;
-import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.SubjectKeyStore;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,7 +109,9 @@ class EngineNodeTest {
     @ValueSource(strings = {"createAll", "isErased"})
     void applicationWithoutAQuorumIsRejectedAsSuchWhicheverStoreNoticesFirst(String failingMethod) throws Exception {
         SubjectKeyStore failingKeys = (SubjectKeyStore) Proxy.newProxyInstance(
-                SubjectKeyStore.class.getClassLoader(), new Class<?>[] {SubjectKeyStore.class}, (proxy, method, args) -> {
+                SubjectKeyStore.class.getClassLoader(),
+                new Class<?>[] {SubjectKeyStore.class},
+                (proxy, method, args) -> {
                     if (method.getName().equals(failingMethod) && noKeys) {
                         throw new LedgerException.NoQuorum("switched off");
                     }

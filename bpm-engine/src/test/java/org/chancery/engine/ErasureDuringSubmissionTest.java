@@ -119,7 +119,8 @@ class ErasureDuringSubmissionTest {
     @Test
     void noApplicationIsAcceptedBetweenDecisionAndKeyDestruction() {
         keys.quorum = false;
-        assertThat(engine.erasures().confirm(SECOND_OFFICER, requestErasure()).state()).isEqualTo(State.CONFIRMED);
+        assertThat(engine.erasures().confirm(SECOND_OFFICER, requestErasure()).state())
+                .isEqualTo(State.CONFIRMED);
         assertSubmissionRejected("person.erasing");
     }
 

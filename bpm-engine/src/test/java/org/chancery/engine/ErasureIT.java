@@ -36,14 +36,14 @@ import org.chancery.engine.CaseService.Field;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.cases.LicenceBundles;
-import org.chancery.engine.h2.H2Directory;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.h2.H2Directory;
 import org.chancery.ledger.LedgerBackup;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.testkit.KeepInFastTier;
 import org.junit.jupiter.api.Test;
@@ -211,7 +211,8 @@ class ErasureIT {
 
     /** Creates a node backup and an online H2 backup, and unpacks them so that they can be searched. */
     private void backUp() throws Exception {
-        LedgerBackup.create(LedgerNodeConfig.singleMachine(LOG, directory), backups.resolve("node"), Optional.empty(), "");
+        LedgerBackup.create(
+                LedgerNodeConfig.singleMachine(LOG, directory), backups.resolve("node"), Optional.empty(), "");
         Path zip = backups.resolve("before.zip");
         try (Connection connection = DriverManager.getConnection(new H2Directory(database()).url(), "sa", "");
                 Statement statement = connection.createStatement()) {
@@ -335,7 +336,8 @@ class ErasureIT {
             ReceiptVerifier verifier = new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey())));
             assertThat(issued).hasSizeGreaterThan(2);
             for (byte[] file : issued) {
-                assertThat(verifier.verify(file)).isInstanceOfAny(ReceiptVerdict.Valid.class, ReceiptVerdict.ValidCase.class);
+                assertThat(verifier.verify(file))
+                        .isInstanceOfAny(ReceiptVerdict.Valid.class, ReceiptVerdict.ValidCase.class);
             }
         }
         assertThat(subjectsByField(number)).isEqualTo(persons);

@@ -29,18 +29,24 @@ class ErasureOnLaggingNodeTest {
                 return !partitioned;
             }
         });
-        try (ShardedEngine engine =
-                ShardedEngine.start(RelocationServiceFixture.config("engine-1", directory, context -> {}), main, new InMemorySubjectKeyStore())) {
+        try (ShardedEngine engine = ShardedEngine.start(
+                RelocationServiceFixture.config("engine-1", directory, context -> {}),
+                main,
+                new InMemorySubjectKeyStore())) {
             RelocationServiceFixture.RETRY.addShard(engine.shards(), EAST, "31");
             RelocationServiceFixture.RETRY.call(() -> engine.shards().engine(EAST));
-            String number = RelocationServiceFixture.submit(engine, FOUNDER, "leave", RelocationServiceFixture.form("lime", "65", ""));
+            String number = RelocationServiceFixture.submit(
+                    engine, FOUNDER, "leave", RelocationServiceFixture.form("lime", "65", ""));
             RelocationServiceFixture.decide(engine, number, "granted");
             ErasureService erasures = engine.erasures();
-            String id = erasures.request(FOUNDER, number, FOUNDER.personId(), ErasureService.LegalBasis.PERSON_REQUEST, false);
+            String id = erasures.request(
+                    FOUNDER, number, FOUNDER.personId(), ErasureService.LegalBasis.PERSON_REQUEST, false);
 
             partitioned = true;
             assertThatThrownBy(() -> erasures.confirm(OFFICER, id)).isInstanceOf(EngineException.NotCurrent.class);
-            assertThat(erasures.list(OFFICER)).map(ErasureService.Erasure::state).containsExactly(ErasureService.State.REQUESTED);
+            assertThat(erasures.list(OFFICER))
+                    .map(ErasureService.Erasure::state)
+                    .containsExactly(ErasureService.State.REQUESTED);
 
             partitioned = false;
             assertThat(erasures.confirm(OFFICER, id).state()).isEqualTo(ErasureService.State.ERASED);

@@ -7,8 +7,8 @@ import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
 import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
 import static org.chancery.engine.cases.UngatedEngineFixture.OFFICER;
-import static org.chancery.engine.cases.UngatedEngineFixture.SECOND_OFFICER;
 import static org.chancery.engine.cases.UngatedEngineFixture.OTHER_APPLICANT;
+import static org.chancery.engine.cases.UngatedEngineFixture.SECOND_OFFICER;
 import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
 import static org.chancery.engine.cases.UngatedEngineFixture.person;
 
@@ -29,14 +29,14 @@ import org.chancery.engine.CaseService.Field;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.ErasureService.Erasure;
-import org.chancery.engine.ErasureService.LegalBasis;
-import org.chancery.engine.ErasureService.HoldKind;
 import org.chancery.engine.ErasureService.DataSubject;
+import org.chancery.engine.ErasureService.Erasure;
+import org.chancery.engine.ErasureService.HoldKind;
+import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.cases.LicenceBundles;
-import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.conformance.CheckerFinding;
+import org.chancery.engine.conformance.LedgerConformance;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -386,8 +386,10 @@ class ErasureServiceTest {
                 });
         assertThat(states(first)).doesNotContainValue(Field.State.ERASED);
         engine.erasures().decline(OFFICER, id);
-        String secondRequest = engine.erasures().request(OFFICER, first, applicant.personId(), LegalBasis.COURT_ORDER, true);
-        assertThat(engine.erasures().confirm(SECOND_OFFICER, secondRequest).state()).isEqualTo(State.ERASED);
+        String secondRequest =
+                engine.erasures().request(OFFICER, first, applicant.personId(), LegalBasis.COURT_ORDER, true);
+        assertThat(engine.erasures().confirm(SECOND_OFFICER, secondRequest).state())
+                .isEqualTo(State.ERASED);
         assertThat(states(later)).containsEntry("plans", Field.State.ERASED);
     }
 

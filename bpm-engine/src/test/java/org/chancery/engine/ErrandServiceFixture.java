@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.cases.UngatedEngineFixture;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.ledger.Ledger;
 
 /**
@@ -70,7 +70,12 @@ public final class ErrandServiceFixture {
     public static EngineNode start(Path directory, Ledger ledger) {
         return (EngineNode) EngineNode.start(
                 new EngineConfig(
-                        "engine-1", DatabaseFixture.in(directory), Clock.systemUTC(), List.of(bundle()), Map.of(), false),
+                        "engine-1",
+                        DatabaseFixture.in(directory),
+                        Clock.systemUTC(),
+                        List.of(bundle()),
+                        Map.of(),
+                        false),
                 ledger,
                 new InMemorySubjectKeyStore());
     }

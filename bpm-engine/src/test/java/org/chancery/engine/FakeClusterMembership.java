@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.fixtures.FakeClusterMessaging;
-import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.ClusterMembership;
+import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.SignedApproval;
 
 /** Cluster membership without real nodes. {@code voter-1} leads; the test sets where users are signed in. */
@@ -65,7 +65,8 @@ public class FakeClusterMembership extends FakeClusterMessaging implements Clust
     }
 
     @Override
-    public Map<String, Object> transitionFields(MembershipChange change, SignedApproval proposed, SignedApproval confirmed) {
+    public Map<String, Object> transitionFields(
+            MembershipChange change, SignedApproval proposed, SignedApproval confirmed) {
         return Map.of(
                 "list", String.valueOf(change.list()),
                 "changes", change.changes(),

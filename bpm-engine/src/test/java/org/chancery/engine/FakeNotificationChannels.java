@@ -33,9 +33,11 @@ final class FakeNotificationChannels implements AutoCloseable {
             public Outcome send(Envelope message) {
                 sent.add(message);
                 return switch (message.to().address().split("@")[0]) {
-                    case "busy" -> sentMessages(message.notification().caseNumber()).size() < 2 ? Outcome.NOT_NOW : Outcome.SENT;
+                    case "busy" ->
+                        sentMessages(message.notification().caseNumber()).size() < 2 ? Outcome.NOT_NOW : Outcome.SENT;
                     case "nobody" -> Outcome.REFUSED;
-                    case "broken" -> throw new IllegalStateException(message.to().address());
+                    case "broken" ->
+                        throw new IllegalStateException(message.to().address());
                     case "stuck" -> stuck.join();
                     default -> Outcome.SENT;
                 };

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.ConformanceChecker;
+import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.CheckerFailure;
+import org.chancery.ledger.Checkpoint;
+import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
-import org.chancery.ledger.CertificationStatus;
-import org.chancery.ledger.WitnessStatus;
+import org.chancery.ledger.Hash;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
+import org.chancery.ledger.WitnessStatus;
 
 /** Witnesses whose signatures and statements are set by the test. */
 final class FakeWitnesses implements WitnessService {
@@ -32,7 +32,8 @@ final class FakeWitnesses implements WitnessService {
      *
      * @param size the number of entries it has cosigned and checked; 0 if it has signed nothing
      */
-    FakeWitnesses with(String name, long size, Optional<CheckerFailure> silence, Stream<List<ConformanceFinding>> findings) {
+    FakeWitnesses with(
+            String name, long size, Optional<CheckerFailure> silence, Stream<List<ConformanceFinding>> findings) {
         TreeHead head = new TreeHead(size, new Hash(new byte[Hash.LENGTH]));
         Optional<Instant> at = size == 0 ? Optional.empty() : Optional.of(AT);
         status.add(new WitnessStatus(name, name + "+key", head, at, 0, Optional.of(ERROR), silence));

@@ -3,10 +3,10 @@ package org.chancery.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.chancery.engine.OrganisationFixture.SUPERUSER;
 import static org.chancery.engine.OrganisationFixture.CASHIER;
 import static org.chancery.engine.OrganisationFixture.CHIEF;
 import static org.chancery.engine.OrganisationFixture.COUNTER;
+import static org.chancery.engine.OrganisationFixture.SUPERUSER;
 import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
@@ -28,8 +28,8 @@ import java.util.function.UnaryOperator;
 import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.Scope;
-import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.conformance.CheckerFinding;
+import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.AfterAll;
@@ -82,7 +82,8 @@ class FourEyesTest {
         Instant now = Instant.now();
         fixture.organisation.createSubstitution(
                 absent,
-                new OrganisationService.SubstitutionTerms(absent.personId(), substitute.personId(), now, now.plus(Duration.ofDays(1)), Set.of()));
+                new OrganisationService.SubstitutionTerms(
+                        absent.personId(), substitute.personId(), now, now.plus(Duration.ofDays(1)), Set.of()));
     }
 
     @Test
@@ -92,7 +93,8 @@ class FourEyesTest {
         fixture.assertRejected("task.four-eyes", () -> fixture.tasks.claim(AMR_LI, task));
         fixture.assertRejected("task.four-eyes", () -> fixture.tasks.complete(AMR_LI, task, Map.of()));
         assertThat(fixture.organisation.taskPermissions(AMR_LI, task).barred()).isTrue();
-        assertThat(fixture.organisation.taskPermissions(AMR_WANG, task).barred()).isFalse();
+        assertThat(fixture.organisation.taskPermissions(AMR_WANG, task).barred())
+                .isFalse();
 
         fixture.complete(AMR_WANG, number, "approve");
         assertThat(fixture.tokens(number)).containsExactly("pay");
@@ -113,15 +115,18 @@ class FourEyesTest {
     void noRoleIsExcepted() {
         String task = fixture.task(createCaseCheckedBy(SUPERUSER), "approve");
         fixture.assertRejected("task.four-eyes", () -> fixture.tasks.complete(SUPERUSER, task, Map.of()));
-        fixture.assertRejected("task.colleague-barred", () -> fixture.organisation.assign(SUPERUSER, task, "p-almighty"));
+        fixture.assertRejected(
+                "task.colleague-barred", () -> fixture.organisation.assign(SUPERUSER, task, "p-almighty"));
     }
 
     @Test
     void directEngineCallIsRejectedToo() {
         String task = fixture.task(createCaseCheckedBy(AMR_LI), "approve");
         TaskService taskService = fixture.node.processEngine().getTaskService();
-        fixture.assertRejected("task.four-eyes", () -> ActorContext.runAs(AMR_LI, () -> taskService.claim(task, "p-li")));
-        fixture.assertRejected("task.colleague-barred", () -> ActorContext.runAs(ADMIN, () -> taskService.setAssignee(task, "p-li")));
+        fixture.assertRejected(
+                "task.four-eyes", () -> ActorContext.runAs(AMR_LI, () -> taskService.claim(task, "p-li")));
+        fixture.assertRejected(
+                "task.colleague-barred", () -> ActorContext.runAs(ADMIN, () -> taskService.setAssignee(task, "p-li")));
         taskService.setAssignee(task, "p-li"); // without an actor
         fixture.assertRejected("task.four-eyes", () -> ActorContext.runAs(AMR_LI, () -> taskService.complete(task)));
         fixture.assertRejected("task.nobody-acts", () -> taskService.complete(task));
@@ -134,9 +139,15 @@ class FourEyesTest {
         Filter all = Filter.of(Scope.GROUPS);
         Map<String, BulkTaskOperation> operations = Map.of(
                 "task.four-eyes",
-                BulkTaskOperation.dryRun(inboxes(), AMR_LI, new BulkTaskOperation.Request(BulkTaskOperation.Action.CLAIM, "", all, false, both)),
+                BulkTaskOperation.dryRun(
+                        inboxes(),
+                        AMR_LI,
+                        new BulkTaskOperation.Request(BulkTaskOperation.Action.CLAIM, "", all, false, both)),
                 "task.colleague-barred",
-                BulkTaskOperation.dryRun(inboxes(), CHIEF, new BulkTaskOperation.Request(BulkTaskOperation.Action.REASSIGN, "p-li", all, false, both)));
+                BulkTaskOperation.dryRun(
+                        inboxes(),
+                        CHIEF,
+                        new BulkTaskOperation.Request(BulkTaskOperation.Action.REASSIGN, "p-li", all, false, both)));
         operations.forEach((code, bulk) -> {
             assertThat(bulk.remaining()).as("by the dry run").isOne();
             while (bulk.remaining() > 0) {
@@ -144,7 +155,8 @@ class FourEyesTest {
             }
             assertThat(bulk.done()).isOne();
             assertThat(bulk.rejected())
-                    .map(rejected -> rejected.task().id() + " " + rejected.error().code())
+                    .map(rejected ->
+                            rejected.task().id() + " " + rejected.error().code())
                     .containsExactly(barred + " " + code);
         });
     }
@@ -194,7 +206,8 @@ class FourEyesTest {
             assertThat(OrganisationFixture.race(
                             () -> fixture.tasks.complete(AMR_LI, inside, Map.of()),
                             () -> fixture.tasks.complete(AMR_LI, outside, Map.of())))
-                    .map(rejection -> rejection.map(OrganisationFixture::errorCode).orElse("done"))
+                    .map(rejection ->
+                            rejection.map(OrganisationFixture::errorCode).orElse("done"))
                     .containsExactlyInAnyOrder("done", "task.four-eyes");
         }
     }
@@ -204,7 +217,8 @@ class FourEyesTest {
         String number = createCaseCheckedBy(AMR_LI);
         addSubstitute(COUNTER, AMR_LI);
         fixture.assertRejected("task.four-eyes-deputy", () -> fixture.complete(COUNTER, number, "approve"));
-        fixture.assertRejected("task.four-eyes-deputy", () -> fixture.tasks.claim(COUNTER, fixture.task(number, "approve")));
+        fixture.assertRejected(
+                "task.four-eyes-deputy", () -> fixture.tasks.claim(COUNTER, fixture.task(number, "approve")));
     }
 
     @Test
@@ -238,7 +252,8 @@ class FourEyesTest {
 
     @Test
     void userWhoSkippedTheReviewCannotApprove(@TempDir Path directory) {
-        try (OrganisationFixture own = new OrganisationFixture(directory, Clock.systemUTC())) { // a separate node, because a manual modification is a deviation
+        try (OrganisationFixture own = new OrganisationFixture(
+                directory, Clock.systemUTC())) { // a separate node, because a manual modification is a deviation
             String number = own.submit("permit");
             ActorContext.runAs(
                     SUPERUSER,
@@ -264,7 +279,8 @@ class FourEyesTest {
         assertThat(conformanceFindings(record -> record)).isEmpty();
         for (String second : List.of(
                 approval.at("/actor/key").asText(), approval.findValue("for").asText())) {
-            assertThat(conformanceFindings(record -> record.replace(second, first))).containsExactly("same-person approve");
+            assertThat(conformanceFindings(record -> record.replace(second, first)))
+                    .containsExactly("same-person approve");
         }
     }
 
@@ -290,7 +306,8 @@ class FourEyesTest {
         String trace = fixture.externalTask(number);
         workers().lock(trace, "w", 600_000);
         fixture.assertRejected(
-                "task.four-eyes", () -> ActorContext.runAs(SUPERUSER, () -> workers().handleFailure(trace, "w", "", 1, 0)));
+                "task.four-eyes",
+                () -> ActorContext.runAs(SUPERUSER, () -> workers().handleFailure(trace, "w", "", 1, 0)));
         fixture.assertRejected("task.nobody-acts", () -> workers().handleFailure(trace, "w", "", 1, 0));
         ActorContext.runAs(CASHIER, () -> workers().handleFailure(trace, "w", "", 1, 0));
         fixture.complete(SUPERUSER, number, "sign");
@@ -327,24 +344,30 @@ class FourEyesTest {
         fixture.complete(CHIEF, number, "hand");
         String hander = lastRecord().at("/actor/key").asText();
 
-        assertThat(conformanceFindings(record -> record.replace(reader, proposer))).containsExactly("same-person read");
-        assertThat(conformanceFindings(record -> record.replace(hander, reader))).containsExactly("same-person hand");
+        assertThat(conformanceFindings(record -> record.replace(reader, proposer)))
+                .containsExactly("same-person read");
+        assertThat(conformanceFindings(record -> record.replace(hander, reader)))
+                .containsExactly("same-person hand");
     }
 
     @Test
     void referencedStepOfAnotherProcessMustKeepExisting() {
-        assertThat(deploymentFindings(OrganisationFixture.GRANT.replace("vetting/trace", "vetting/trice vetting/begun nothing/read")))
+        assertThat(deploymentFindings(
+                        OrganisationFixture.GRANT.replace("vetting/trace", "vetting/trice vetting/begun nothing/read")))
                 .hasSize(6)
                 .containsOnly("model.separate-from propose", "model.separate-from sign");
         assertThat(deploymentFindings(OrganisationFixture.VETTING.replace("\"trace\"", "\"track\"")))
                 .containsOnly("model.separate-needed vetting");
-        fixture.node.models().deploy(ADMIN, "alone", OrganisationFixture.files(OrganisationFixture.VETTING.replace("g1", "g0")));
+        fixture.node
+                .models()
+                .deploy(ADMIN, "alone", OrganisationFixture.files(OrganisationFixture.VETTING.replace("g1", "g0")));
     }
 
     /** A running grant would call the new vetting process, which lacks the step that its model refers to. */
     @Test
     void stepThatAnotherProcessNamesIsNotRenamedInBothAtOnce() {
-        Map<String, byte[]> both = new HashMap<>(OrganisationFixture.files(OrganisationFixture.GRANT.replace("/trace", "/track")));
+        Map<String, byte[]> both =
+                new HashMap<>(OrganisationFixture.files(OrganisationFixture.GRANT.replace("/trace", "/track")));
         String vetting = OrganisationFixture.VETTING.replace("\"trace\"", "\"track\"");
         both.put("vetting.bpmn", OrganisationFixture.files(vetting).get("permits.bpmn"));
         assertThat(deploymentFindings(both)).containsOnly("model.separate-needed vetting");
@@ -409,7 +432,8 @@ class FourEyesTest {
             assertThat(OrganisationFixture.race(
                             () -> fixture.tasks.complete(AMR_LI, papers, Map.of()),
                             () -> fixture.tasks.complete(AMR_WANG, figures, Map.of())))
-                    .map(rejection -> rejection.map(OrganisationFixture::errorCode).orElse("done"))
+                    .map(rejection ->
+                            rejection.map(OrganisationFixture::errorCode).orElse("done"))
                     .containsExactlyInAnyOrder("done", "case.second-notice");
         }
     }

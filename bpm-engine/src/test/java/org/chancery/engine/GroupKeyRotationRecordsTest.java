@@ -45,7 +45,9 @@ class GroupKeyRotationRecordsTest {
             LicenceNodeFixture.assertMatchesLedger(engine);
         }
         assertThat(rotationRecords(node)).hasSize(2);
-        assertThat(rotationRecords(node).getFirst()).contains("00000000000000b2").doesNotContain("00000000000000a1");
+        assertThat(rotationRecords(node).getFirst())
+                .contains("00000000000000b2")
+                .doesNotContain("00000000000000a1");
         assertThat(rotationRecords(node).getLast()).contains("00000000000000c3");
         assertThat(rotationRecords(node)).allMatch(record -> record.contains("\"by\":\"operator\""));
     }

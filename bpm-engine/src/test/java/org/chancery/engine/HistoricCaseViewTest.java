@@ -16,11 +16,11 @@ import java.util.Map;
 import org.chancery.engine.CaseService.Field;
 import org.chancery.engine.CaseService.View;
 import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.DatabaseFixture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,7 +104,8 @@ class HistoricCaseViewTest {
             String number = LicenceNodeFixture.submit(engine, "past");
             String other = LicenceNodeFixture.submit(engine, "other");
             List<Snapshot> snapshots = new ArrayList<>(List.of(Snapshot.capture(engine, number)));
-            engine.tasks().complete(AMR_LI, LicenceNodeFixture.task(engine, number), Map.of("verdict", "grant", "score", 7));
+            engine.tasks()
+                    .complete(AMR_LI, LicenceNodeFixture.task(engine, number), Map.of("verdict", "grant", "score", 7));
             snapshots.add(Snapshot.capture(engine, number));
             engine.tasks()
                     .complete(
@@ -141,7 +142,9 @@ class HistoricCaseViewTest {
     @Test
     void everyKindOfWaitStateIsReconstructed() {
         ServiceBundle service = new ServiceBundle(
-                "waiting", UngatedEngineFixture.files("waiting.bpmn", WAITING, "apply.form", APPLY, "note.form", NOTE), Map.of());
+                "waiting",
+                UngatedEngineFixture.files("waiting.bpmn", WAITING, "apply.form", APPLY, "note.form", NOTE),
+                Map.of());
         EngineConfig config = new EngineConfig(
                 "engine-1",
                 DatabaseFixture.in(directory),

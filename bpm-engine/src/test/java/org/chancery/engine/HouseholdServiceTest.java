@@ -27,8 +27,8 @@ import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.HouseholdKeyProvider.Key;
 import org.chancery.engine.HouseholdService.Tenancy;
-import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.ledger.Leaf;
@@ -158,7 +158,8 @@ class HouseholdServiceTest {
                 .extracting(Tenancy::number, Tenancy::erased, Tenancy::erasure)
                 .containsExactly(tuple(2, false, Optional.empty()), tuple(1, true, Optional.empty()));
         assertThat(erasure(id).purged()).containsExactly("voter-1", "voter-2", "voter-3");
-        assertRejected("erasure.done-already", () -> households().requestErasure(OFFICER, meter, 1, LegalBasis.COURT_ORDER));
+        assertRejected(
+                "erasure.done-already", () -> households().requestErasure(OFFICER, meter, 1, LegalBasis.COURT_ORDER));
     }
 
     @Test
@@ -178,7 +179,9 @@ class HouseholdServiceTest {
         String meter = enrolMeter();
         currentKey(meter);
         String id = households().requestErasure(OFFICER, meter, 1, LegalBasis.CONSENT_WITHDRAWN);
-        assertRejected("erasure.asked-already", () -> households().requestErasure(SECOND_OFFICER, meter, 1, LegalBasis.COURT_ORDER));
+        assertRejected(
+                "erasure.asked-already",
+                () -> households().requestErasure(SECOND_OFFICER, meter, 1, LegalBasis.COURT_ORDER));
 
         households().declineErasure(SECOND_OFFICER, id);
 
@@ -195,7 +198,9 @@ class HouseholdServiceTest {
         String meter = enrolMeter();
         String id = households().requestErasure(OFFICER, meter, 1, LegalBasis.COURT_ORDER);
         for (Actor other : List.of(ADMIN, OPERATOR, AUDITOR, ANALYST, FOUNDER, TWIN)) {
-            assertRejected("erasure.officers-only", () -> households().requestErasure(other, meter, 1, LegalBasis.COURT_ORDER));
+            assertRejected(
+                    "erasure.officers-only",
+                    () -> households().requestErasure(other, meter, 1, LegalBasis.COURT_ORDER));
             assertRejected("erasure.officers-only", () -> households().confirmErasure(other, id));
             assertRejected("erasure.officers-only", () -> households().declineErasure(other, id));
             assertRejected("erasure.officers-only", () -> households().findErasure(other, id));
@@ -215,9 +220,12 @@ class HouseholdServiceTest {
     void unknownOrInvalidInputIsRejected() {
         String meter = enrolMeter();
         assertRejected("not-found", () -> households().requestErasure(OFFICER, meter, 2, LegalBasis.COURT_ORDER));
-        assertRejected("not-found", () -> households().requestErasure(OFFICER, "never-enrolled", 1, LegalBasis.COURT_ORDER));
+        assertRejected(
+                "not-found", () -> households().requestErasure(OFFICER, "never-enrolled", 1, LegalBasis.COURT_ORDER));
         assertRejected("not-found", () -> households().moveIn(ADMIN, "never-enrolled", 1));
-        assertRejected("households.retention-unstated", () -> households().requestErasure(OFFICER, meter, 1, LegalBasis.RETENTION_ENDED));
+        assertRejected(
+                "households.retention-unstated",
+                () -> households().requestErasure(OFFICER, meter, 1, LegalBasis.RETENTION_ENDED));
     }
 
     @Test

@@ -17,12 +17,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.Row;
-import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.InboxService.Scope;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.inbox.DefaultInboxService;
 import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
 import org.junit.jupiter.api.AfterAll;
@@ -147,9 +147,10 @@ class InboxLoadingTest {
         assertThat(rows.getLast().values()).containsKey("capital");
         assertThat(engine.backOffice().inboxes().filterOptions(AMR_LI).steps()).isNotEmpty();
         assertThat(engine.models().texts(definition, "en")).isEmpty();
-        assertThat(InboxPermitFixture.titles(engine, AMR_LI, here.withSearch(number))).containsExactly("broken");
-        assertThat(InboxPermitFixture.titles(engine, AMR_LI, here.withSearch("Elm"))).containsExactly("sound");
-
+        assertThat(InboxPermitFixture.titles(engine, AMR_LI, here.withSearch(number)))
+                .containsExactly("broken");
+        assertThat(InboxPermitFixture.titles(engine, AMR_LI, here.withSearch("Elm")))
+                .containsExactly("sound");
     }
 
     @Test

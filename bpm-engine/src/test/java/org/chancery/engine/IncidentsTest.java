@@ -22,18 +22,18 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.chancery.engine.ProcessAdminService.Batch;
+import org.chancery.engine.ProcessAdminService.BatchControl;
 import org.chancery.engine.ProcessAdminService.Cause;
 import org.chancery.engine.ProcessAdminService.DryRun;
 import org.chancery.engine.ProcessAdminService.Failure;
-import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Incident;
+import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.ProcessAdminService.Source;
 import org.chancery.engine.ProcessAdminService.State;
-import org.chancery.engine.ProcessAdminService.BatchControl;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.persistence.Jdbc;
 import org.chancery.ledger.Leaf;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
@@ -95,7 +95,9 @@ class IncidentsTest {
         });
         long before = fixture.engine.ledger().head().size();
         DryRun preview = dryRun();
-        assertThat(preview.items()).extracting(ProcessAdminService.Item::caseNumber).containsExactlyInAnyOrderElementsOf(numbers);
+        assertThat(preview.items())
+                .extracting(ProcessAdminService.Item::caseNumber)
+                .containsExactlyInAnyOrderElementsOf(numbers);
         assertThat(preview.remaining()).isZero();
         assertThat(fixture.engine.ledger().head().size()).isEqualTo(before);
 
@@ -105,7 +107,8 @@ class IncidentsTest {
         while (fixture.batch(id).state() != State.FINISHED) {
             long done = fixture.batch(id).done();
             progress.add(done);
-            LicenceNodeFixture.awaitCondition("progress", () -> fixture.batch(id).done() > done || done == 500);
+            LicenceNodeFixture.awaitCondition(
+                    "progress", () -> fixture.batch(id).done() > done || done == 500);
         }
 
         assertThat(progress).isSorted().anyMatch(done -> done > 0 && done < 500);
@@ -140,7 +143,9 @@ class IncidentsTest {
                 "operation.not-stuck", () -> fixture.operations().retry(OPERATOR, first.id(), Reason.FAULT_SOUGHT));
 
         String id = fixture.startBatch(preview);
-        assertThat(fixture.awaitBatch(id)).extracting(Batch::done, Batch::failed).containsExactly(2L, 1L);
+        assertThat(fixture.awaitBatch(id))
+                .extracting(Batch::done, Batch::failed)
+                .containsExactly(2L, 1L);
         fixture.operations().submitBatch(OPERATOR, id, preview, Reason.FAULT_MENDED);
         assertThat(countRecords("batch-ordered")).isOne();
         assertThat(fixture.runJobs()).isEqualTo(3);
@@ -152,7 +157,9 @@ class IncidentsTest {
 
         fixture.broken.set(false);
         fixture.operations().controlBatch(OPERATOR, id, BatchControl.REPEAT, Reason.FAULT_MENDED);
-        assertThat(fixture.awaitBatch(id)).extracting(Batch::done, Batch::failed).containsExactly(3L, 0L);
+        assertThat(fixture.awaitBatch(id))
+                .extracting(Batch::done, Batch::failed)
+                .containsExactly(3L, 0L);
         assertThat(fixture.operations().failures(OPERATOR, id)).isEmpty();
         assertThat(fixture.operations().incidents(OPERATOR, causes().getFirst().id(), 10))
                 .extracting(Incident::caseNumber)
@@ -182,7 +189,9 @@ class IncidentsTest {
         ledger.nextTerm();
         fixture.start();
 
-        assertThat(fixture.awaitBatch(id)).extracting(Batch::done, Batch::failed).containsExactly(12L, 0L);
+        assertThat(fixture.awaitBatch(id))
+                .extracting(Batch::done, Batch::failed)
+                .containsExactly(12L, 0L);
         numbers.forEach(number -> assertThat(fixture.steps(number, "retried")).hasSize(1));
         fixture.assertRejected(
                 "operation.batch-state",
@@ -196,9 +205,11 @@ class IncidentsTest {
         fixture.operations().controlBatch(OPERATOR, second, BatchControl.PAUSE, Reason.MAINTENANCE);
         ledger.afterCommit(leaf -> {});
         Batch paused = fixture.batch(second);
-        String other =
-                fixture.startBatch(new DryRun(again.request(), List.of(again.items().getLast()), 0));
-        assertThat(fixture.awaitBatch(other).done()).as("the worker has come by").isOne();
+        String other = fixture.startBatch(
+                new DryRun(again.request(), List.of(again.items().getLast()), 0));
+        assertThat(fixture.awaitBatch(other).done())
+                .as("the worker has come by")
+                .isOne();
         assertThat(fixture.batch(second))
                 .isEqualTo(paused)
                 .extracting(Batch::state)
@@ -231,7 +242,8 @@ class IncidentsTest {
     void unreadableNoteDoesNotHideItsCause() {
         createStuckCases(1);
         fixture.operations().saveNote(OPERATOR, causes().getFirst().id(), "The post office is being asked");
-        fixture.inTransaction(connection -> Jdbc.update(connection, "update CH_CAUSE_NOTE set SEALED_ = ?", (Object) new byte[1]));
+        fixture.inTransaction(
+                connection -> Jdbc.update(connection, "update CH_CAUSE_NOTE set SEALED_ = ?", (Object) new byte[1]));
         assertThat(causes()).extracting(Cause::note).containsExactly(Optional.empty());
     }
 
@@ -298,7 +310,8 @@ class IncidentsTest {
         assertThat(causes()).extracting(Cause::source).containsExactly(Source.JOB, Source.WORKER);
         String cause = causes().getFirst().id();
 
-        fixture.assertRejected("operation.note", () -> operations.saveNote(OPERATOR, cause, "Fails for aygul tursun only"));
+        fixture.assertRejected(
+                "operation.note", () -> operations.saveNote(OPERATOR, cause, "Fails for aygul tursun only"));
         operations.saveNote(ADMIN, cause, "The post office is being asked");
         operations.saveNote(OPERATOR, cause, "The post office is back at noon");
         assertThat(causes().getFirst().note().orElseThrow())
@@ -308,7 +321,8 @@ class IncidentsTest {
         for (Actor other : List.of(AMR_LI, AUDITOR)) {
             fixture.assertRejected("operation.role", () -> operations.causes(other));
             fixture.assertRejected("operation.role", () -> operations.retry(other, task, Reason.FAULT_MENDED));
-            fixture.assertRejected("operation.role", () -> operations.submitBatch(other, "", dryRun(), Reason.FAULT_MENDED));
+            fixture.assertRejected(
+                    "operation.role", () -> operations.submitBatch(other, "", dryRun(), Reason.FAULT_MENDED));
         }
         operations.retry(OPERATOR, task, Reason.FAULT_MENDED);
         assertThat(workers.fetchAndLock(1, "w").topic("it-pay", 60_000).execute())

@@ -45,7 +45,8 @@ class IntegrityServiceTest {
 
     /** Uses a data directory even with PostgreSQL, as in production, because a repair leaves a note there. */
     private Engine start() {
-        return EngineNode.start(node.config(LicenceBundles.bundle()).withDataDirectory(directory), node.ledger, node.keys);
+        return EngineNode.start(
+                node.config(LicenceBundles.bundle()).withDataDirectory(directory), node.ledger, node.keys);
     }
 
     private void tamper(String... changes) throws SQLException {
@@ -180,8 +181,9 @@ class IntegrityServiceTest {
                 .isLessThanOrEqualTo(Duration.ofSeconds(30));
         TimerSettings frequentChecks = new TimerSettings(
                 defaults.leaderTasks(), defaults.jobPolling(), Duration.ofSeconds(1), defaults.stateComparison());
-        EngineConfig config =
-                node.config(LicenceBundles.bundle()).withDataDirectory(directory).withTimers(frequentChecks);
+        EngineConfig config = node.config(LicenceBundles.bundle())
+                .withDataDirectory(directory)
+                .withTimers(frequentChecks);
         try (Engine engine = EngineNode.start(config, node.ledger, node.keys)) {
             submit(engine, "a");
             assertNoDifferences(engine);
@@ -195,7 +197,8 @@ class IntegrityServiceTest {
     }
 
     private OfflineRepairResult repairOffline() {
-        EngineConfig config = new EngineConfig("engine-1", node.databaseConfig(), Clock.systemUTC(), List.of(), Map.of(), false);
+        EngineConfig config =
+                new EngineConfig("engine-1", node.databaseConfig(), Clock.systemUTC(), List.of(), Map.of(), false);
         return EngineNode.repairStopped(config.withDataDirectory(directory), node.ledger, REASON);
     }
 
@@ -241,8 +244,7 @@ class IntegrityServiceTest {
         try (Engine engine = start()) {
             number = submit(engine, "a");
         }
-        tamper(
-                "update CH_CASE set TITLE_ = '假公司'", "delete from ACT_RU_IDENTITYLINK", "delete from ACT_RU_TASK");
+        tamper("update CH_CASE set TITLE_ = '假公司'", "delete from ACT_RU_IDENTITYLINK", "delete from ACT_RU_TASK");
         OfflineRepairResult repair = repairOffline();
         assertThat(repair).isInstanceOfSatisfying(OfflineRepairResult.Compared.class, compared -> {
             assertThat(compared.differences()).contains(new Difference("CH_CASE", number, "TITLE_", "天山乳业", "假公司"));

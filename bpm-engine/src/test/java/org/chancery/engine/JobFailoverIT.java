@@ -34,8 +34,8 @@ import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.ProcessAdminService.State;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.fixtures.TestTimers;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
@@ -181,7 +181,8 @@ class JobFailoverIT extends ThreeNodeFixture {
                         .allMatch(node ->
                                 engine(node).catchUp(TIMEOUT) && jobs(node).isEmpty()));
         awaitOneExecutor();
-        awaitEscalated(submitExpiringCase("fir")); // shows that the new leader has scanned; the most overdue cases come first
+        awaitEscalated(
+                submitExpiringCase("fir")); // shows that the new leader has scanned; the most overdue cases come first
         assertMailSentAtMostOnce();
         for (int node : nodes.keySet()) {
             ShardedEngine engine = engine(node);
@@ -204,7 +205,8 @@ class JobFailoverIT extends ThreeNodeFixture {
 
     @Test
     void batchProcessesEachItemOnceAcrossAFailover() throws Exception {
-        List<String> numbers = Stream.generate(() -> RelocationServiceFixture.submit(engine(1), FOUNDER, "wait", Map.of("company", "ash")))
+        List<String> numbers = Stream.generate(
+                        () -> RelocationServiceFixture.submit(engine(1), FOUNDER, "wait", Map.of("company", "ash")))
                 .limit(8)
                 .toList();
         catchUp();
@@ -236,7 +238,8 @@ class JobFailoverIT extends ThreeNodeFixture {
 
     /** Submits a case whose time limits expire in one second. */
     private String submitExpiringCase(String company) {
-        return RelocationServiceFixture.submit(engine(nodes.keySet().iterator().next()), FOUNDER, "clocked", Map.of("company", company));
+        return RelocationServiceFixture.submit(
+                engine(nodes.keySet().iterator().next()), FOUNDER, "clocked", Map.of("company", company));
     }
 
     private void awaitEscalated(String number) throws InterruptedException {
@@ -275,12 +278,14 @@ class JobFailoverIT extends ThreeNodeFixture {
     private void assertMailSentAtMostOnce() throws InterruptedException {
         await("all are taken", () -> !deliveryStatuses(waiting).containsValue(DeliveryStatus.WAITING));
         await("some have left", () -> deliveryStatuses(waiting).containsValue(DeliveryStatus.SENT));
-        assertThat(deliveryStatuses(waiting)).hasSize(DELIVERY_BATCH_SIZE + 1).doesNotContainValue(DeliveryStatus.NOT_SENT);
+        assertThat(deliveryStatuses(waiting))
+                .hasSize(DELIVERY_BATCH_SIZE + 1)
+                .doesNotContainValue(DeliveryStatus.NOT_SENT);
         assertThat(deliveryStatuses(stuck).values()).containsExactly(DeliveryStatus.UNCONFIRMED);
         for (Actor applicant : List.of(stuck, waiting)) {
             deliveryStatuses(applicant)
-                    .forEach((number, state) ->
-                            assertThat(post.sentMessages(number)).hasSizeBetween(state == DeliveryStatus.SENT ? 1 : 0, 1));
+                    .forEach((number, state) -> assertThat(post.sentMessages(number))
+                            .hasSizeBetween(state == DeliveryStatus.SENT ? 1 : 0, 1));
         }
     }
 
@@ -289,12 +294,21 @@ class JobFailoverIT extends ThreeNodeFixture {
         Engine standby = standbys().getFirst();
         RelocationServiceFixture.submit(standby, applicant, "plain", Map.of("company", name));
         Contact contact = new Contact("mail", name + "@example.org", "en");
-        RelocationServiceFixture.RETRY.run(() -> post.registerContact(standby.backOffice().notifications(), applicant, contact));
+        RelocationServiceFixture.RETRY.run(
+                () -> post.registerContact(standby.backOffice().notifications(), applicant, contact));
     }
 
     /** Returns the mail delivery status by case number. */
     private Map<String, DeliveryStatus> deliveryStatuses(Actor applicant) {
-        return nodes.values().iterator().next().engine().backOffice().notifications().list(applicant, NotificationService.MAX_RESULTS).stream()
+        return nodes
+                .values()
+                .iterator()
+                .next()
+                .engine()
+                .backOffice()
+                .notifications()
+                .list(applicant, NotificationService.MAX_RESULTS)
+                .stream()
                 .filter(notification -> !notification.deliveries().isEmpty())
                 .collect(Collectors.toMap(
                         NotificationService.CaseNotification::caseNumber,

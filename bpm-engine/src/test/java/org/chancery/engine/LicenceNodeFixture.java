@@ -16,10 +16,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.fixtures.TestTimers;
-import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.NodeSigningKey;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -49,7 +49,8 @@ final class LicenceNodeFixture {
         this(node.directory, databaseConfig, node.ledger, node.keys);
     }
 
-    private LicenceNodeFixture(Path directory, EngineConfig.Database databaseConfig, InMemoryLedger ledger, InMemorySubjectKeyStore keys) {
+    private LicenceNodeFixture(
+            Path directory, EngineConfig.Database databaseConfig, InMemoryLedger ledger, InMemorySubjectKeyStore keys) {
         this.directory = directory;
         this.databaseConfig = databaseConfig;
         this.ledger = ledger;
@@ -98,7 +99,8 @@ final class LicenceNodeFixture {
     }
 
     EngineConfig config(ServiceBundle service) {
-        return new EngineConfig("engine-1", databaseConfig, Clock.systemUTC(), List.of(service), LicenceBundles.checks(), true)
+        return new EngineConfig(
+                        "engine-1", databaseConfig, Clock.systemUTC(), List.of(service), LicenceBundles.checks(), true)
                 .withTimers(timers);
     }
 

@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.cases.LicenceBundles;
-import org.chancery.engine.rowimage.SchemaVersions;
-import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
@@ -45,7 +45,8 @@ public final class LoadedVersionNodeFixture implements VersionedNode {
                 ? new EngineConfig.Database.H2(directory)
                 : new EngineConfig.Database.Postgres(url, PostgresServer.USER, "");
         String name = directory.getFileName().toString();
-        this.config = new EngineConfig(name, database, Clock.systemUTC(), List.of(service()), LicenceBundles.checks(), false)
+        this.config = new EngineConfig(
+                        name, database, Clock.systemUTC(), List.of(service()), LicenceBundles.checks(), false)
                 .withDataDirectory(directory)
                 .withSnapshotInterval(SNAPSHOT_INTERVAL)
                 .withTimers(TestTimers.FAST);
@@ -68,7 +69,8 @@ public final class LoadedVersionNodeFixture implements VersionedNode {
     public VersionedNode start() {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(getClass().getClassLoader()); // Operaton loads its SQL mappings through this class loader
+        thread.setContextClassLoader(
+                getClass().getClassLoader()); // Operaton loads its SQL mappings through this class loader
         try {
             engine = ShardedEngine.start(config, ledger, keys);
         } finally {
@@ -118,7 +120,8 @@ public final class LoadedVersionNodeFixture implements VersionedNode {
     @Override
     public void write(String sql) {
         EngineNode main = (EngineNode) engine.shards().engine(ShardRegistry.MAIN);
-        new TransactionRunner((ProcessEngineConfigurationImpl) main.processEngine().getProcessEngineConfiguration())
+        new TransactionRunner(
+                        (ProcessEngineConfigurationImpl) main.processEngine().getProcessEngineConfiguration())
                 .run(connection -> {
                     try (PreparedStatement statement = connection.prepareStatement(sql)) {
                         return statement.executeUpdate();
@@ -142,7 +145,8 @@ public final class LoadedVersionNodeFixture implements VersionedNode {
 
     @Override
     public List<String> auditOffline() {
-        OfflineAuditResult.Compared audit = (OfflineAuditResult.Compared) EngineNode.auditStopped(config.database(), ledger, keys);
+        OfflineAuditResult.Compared audit =
+                (OfflineAuditResult.Compared) EngineNode.auditStopped(config.database(), ledger, keys);
         return audit.report().differences().stream()
                 .map(cell -> cell.table() + "." + cell.column())
                 .toList();
@@ -155,7 +159,8 @@ public final class LoadedVersionNodeFixture implements VersionedNode {
 
     @Override
     public long deviations() {
-        return EngineNode.checkConformance(ledger, Locale.ENGLISH, Instant::now).count(ConformanceReport.Kind.DEVIATION);
+        return EngineNode.checkConformance(ledger, Locale.ENGLISH, Instant::now)
+                .count(ConformanceReport.Kind.DEVIATION);
     }
 
     @Override

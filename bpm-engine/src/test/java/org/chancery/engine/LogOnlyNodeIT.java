@@ -20,8 +20,8 @@ import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.PortAllocator;
+import org.chancery.ledger.SigningConfig;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,15 +80,26 @@ class LogOnlyNodeIT {
             engines.remove(leader).close();
 
             ShardedEngine survivor = engines.get(3 - leader);
-            String arrival = RelocationServiceFixture.submit(survivor, FOUNDER, "arrive", RelocationServiceFixture.form("unknown", "65", ""));
+            String arrival = RelocationServiceFixture.submit(
+                    survivor, FOUNDER, "arrive", RelocationServiceFixture.form("unknown", "65", ""));
             for (String district : List.of("65", "31")) {
-                String number = RelocationServiceFixture.submit(survivor, FOUNDER, "leave", RelocationServiceFixture.form("oak-" + district, district, arrival));
+                String number = RelocationServiceFixture.submit(
+                        survivor,
+                        FOUNDER,
+                        "leave",
+                        RelocationServiceFixture.form("oak-" + district, district, arrival));
                 RelocationServiceFixture.decide(survivor, number, "granted");
-                awaitCondition("two judges", () -> survivor.certifications().get(AUDITOR, number).state() == CaseCertificationService.State.SEALED);
+                awaitCondition(
+                        "two judges",
+                        () -> survivor.certifications().get(AUDITOR, number).state()
+                                == CaseCertificationService.State.SEALED);
             }
             assertThat(survivor.ledger().status().peers().getLast().kind()).isEqualTo("log-only");
             byte[] version = ByteBuffer.allocate(Integer.BYTES).putInt(1).array();
-            assertThat(survivor.ledger().messaging().orElseThrow().request("voter-3", "schema", version, LicenceNodeFixture.TIMEOUT))
+            assertThat(survivor.ledger()
+                            .messaging()
+                            .orElseThrow()
+                            .request("voter-3", "schema", version, LicenceNodeFixture.TIMEOUT))
                     .as("what an upgrade asks of every node")
                     .isNotEmpty();
         }
@@ -123,13 +134,15 @@ class LogOnlyNodeIT {
 
     private LedgerNode startVoter(int node) {
         Path directory = temp.resolve("node-" + node);
-        voters.put(node, LedgerNode.start(new LedgerNodeConfig(ORIGIN, directory, List.of(), Duration.ofSeconds(4), 0)));
+        voters.put(
+                node, LedgerNode.start(new LedgerNodeConfig(ORIGIN, directory, List.of(), Duration.ofSeconds(4), 0)));
         return voters.get(node);
     }
 
     private void startEngine(int node) {
         LedgerNode ledgerNode = startVoter(node);
-        EngineConfig config = RelocationServiceFixture.config("engine-" + node, temp.resolve("engine-" + node), context -> {})
+        EngineConfig config = RelocationServiceFixture.config(
+                        "engine-" + node, temp.resolve("engine-" + node), context -> {})
                 .withTimers(TestTimers.FAST);
         engines.put(node, ShardedEngine.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys()));
         ledgerNode.ledger().witnesses().startChecking(engines.get(node)::newConformanceChecker);

@@ -16,13 +16,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.chancery.engine.LoginService.AuthMethod;
 import org.chancery.engine.LoginService.Entry;
 import org.chancery.engine.LoginService.FederatedAccount;
-import org.chancery.engine.LoginService.Outcome;
-import org.chancery.engine.LoginService.Report;
 import org.chancery.engine.LoginService.NodeEntry;
+import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.PasskeyUse;
-import org.chancery.engine.LoginService.AuthMethod;
+import org.chancery.engine.LoginService.Report;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
@@ -36,10 +36,12 @@ import org.junit.jupiter.api.io.TempDir;
 class LoginServiceTest {
 
     private static final Instant NINE = Instant.parse("2026-12-18T01:00:00Z");
-    private static final Entry LOGIN = new Entry(NINE, AuthMethod.PASSWORD, Outcome.SIGNED_IN, "p-li", "203.0.113.7", "s1", 1);
+    private static final Entry LOGIN =
+            new Entry(NINE, AuthMethod.PASSWORD, Outcome.SIGNED_IN, "p-li", "203.0.113.7", "s1", 1);
     private static final Entry FAILED_LOGIN =
             new Entry(NINE.plusSeconds(1), AuthMethod.PROGRAM, Outcome.REFUSED, "", "198.51.100.9", "", 40);
-    private static final Entry LOGOUT = new Entry(NINE.plusSeconds(2), AuthMethod.PASSWORD, Outcome.ENDED, "p-li", "", "s1", 1);
+    private static final Entry LOGOUT =
+            new Entry(NINE.plusSeconds(2), AuthMethod.PASSWORD, Outcome.ENDED, "p-li", "", "s1", 1);
 
     @TempDir
     private Path directory;
@@ -79,7 +81,8 @@ class LoginServiceTest {
 
     @Test
     void reportIsRecordedOnceAnonymouslyAndIsErasable() throws Exception {
-        Report first = new Report("a", "voter-2", List.of(LOGIN, FAILED_LOGIN), List.of(), List.of(new FederatedAccount("p-li", "Li")));
+        Report first = new Report(
+                "a", "voter-2", List.of(LOGIN, FAILED_LOGIN), List.of(), List.of(new FederatedAccount("p-li", "Li")));
         node.ledger.quorum(false);
         assertThatThrownBy(() -> logins.record(first)).isInstanceOf(EngineException.class);
         node.ledger.quorum(true);
@@ -136,7 +139,8 @@ class LoginServiceTest {
         assertThatThrownBy(() -> logins.removePasskey(AMR_WANG, "k1")).isInstanceOf(EngineException.NotFound.class);
 
         PasskeyUse later = new PasskeyUse("k1", NINE, 7);
-        logins.record(new Report("a", "voter-1", List.of(LOGIN), List.of(later, new PasskeyUse("k1", NINE, 5)), List.of()));
+        logins.record(
+                new Report("a", "voter-1", List.of(LOGIN), List.of(later, new PasskeyUse("k1", NINE, 5)), List.of()));
         assertThat(logins.passkeys(AMR_LI)).singleElement().satisfies(passkey -> {
             assertThat(passkey.name()).isEqualTo("工作电脑");
             assertThat(passkey.credential()).isEqualTo("proof");

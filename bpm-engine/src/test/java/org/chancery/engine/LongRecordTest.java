@@ -10,12 +10,12 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.Receipt;
-import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,7 +59,8 @@ class LongRecordTest {
                 "engine-1", DatabaseFixture.in(directory), Clock.systemUTC(), List.of(bundle), Map.of(), false);
         try (Engine engine = EngineNode.start(config, ledger, new InMemorySubjectKeyStore())) {
             String number = engine.cases().start(FOUNDER, "census", Map.of("about", "县"), "key");
-            long submitted = engine.cases().auditTrail(FOUNDER, number).getFirst().leaf();
+            long submitted =
+                    engine.cases().auditTrail(FOUNDER, number).getFirst().leaf();
             engine.tasks()
                     .complete(AMR_LI, engine.tasks().inbox(AMR_LI).getFirst().id(), Map.of("about", "县"));
             Receipt latest = engine.cases().latestStatus(submitted).orElseThrow();

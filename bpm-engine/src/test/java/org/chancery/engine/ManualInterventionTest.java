@@ -24,14 +24,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.chancery.engine.ProcessAdminService.Batch;
+import org.chancery.engine.ProcessAdminService.BatchControl;
 import org.chancery.engine.ProcessAdminService.DryRun;
 import org.chancery.engine.ProcessAdminService.Failure;
-import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Lock;
 import org.chancery.engine.ProcessAdminService.Mapping;
 import org.chancery.engine.ProcessAdminService.Modification;
+import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Request;
-import org.chancery.engine.ProcessAdminService.BatchControl;
 import org.chancery.engine.ProcessAdminService.Variable;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.junit.jupiter.api.AfterEach;
@@ -89,13 +89,19 @@ class ManualInterventionTest {
         assertThat(new String(fixture.engine.ledger().leaf(edited.leaf()).publicPart(), StandardCharsets.UTF_8))
                 .doesNotContain("\"7654\"");
 
-        fixture.assertRejected("operation.value-changed", () -> operations.editVariable(ADMIN, number, "capital", "5", "6", REASON));
-        fixture.assertRejected("operation.other-type", () -> operations.editVariable(ADMIN, number, "capital", "7654", "x", REASON));
-        fixture.assertRejected("field.min", () -> operations.editVariable(ADMIN, number, "capital", "7654", "0", REASON));
-        fixture.assertRejected("not-found", () -> operations.editVariable(ADMIN, number, "citizen", "", "Somebody", REASON));
-        fixture.assertRejected("operation.role", () -> operations.editVariable(AMR_LI, number, "capital", "7654", "6", REASON));
+        fixture.assertRejected(
+                "operation.value-changed", () -> operations.editVariable(ADMIN, number, "capital", "5", "6", REASON));
+        fixture.assertRejected(
+                "operation.other-type", () -> operations.editVariable(ADMIN, number, "capital", "7654", "x", REASON));
+        fixture.assertRejected(
+                "field.min", () -> operations.editVariable(ADMIN, number, "capital", "7654", "0", REASON));
+        fixture.assertRejected(
+                "not-found", () -> operations.editVariable(ADMIN, number, "citizen", "", "Somebody", REASON));
+        fixture.assertRejected(
+                "operation.role", () -> operations.editVariable(AMR_LI, number, "capital", "7654", "6", REASON));
         Actor own = UngatedEngineFixture.person(FOUNDER.personId(), "it", Actor.Role.PROCESS_OPERATOR);
-        fixture.assertRejected("operation.own-case", () -> operations.editVariable(own, number, "capital", "7654", "6", REASON));
+        fixture.assertRejected(
+                "operation.own-case", () -> operations.editVariable(own, number, "capital", "7654", "6", REASON));
 
         CyclicBarrier both = new CyclicBarrier(2);
         try (ExecutorService two = Executors.newFixedThreadPool(2)) {
@@ -184,9 +190,11 @@ class ManualInterventionTest {
         String number = fixture.submitAndRunJobs();
         String task = fixture.engine.tasks().inbox(AMR_LI, number).getFirst().id();
         operations.setCaseSuspended(OPERATOR, number, true, REASON);
-        fixture.assertRejected("case.suspended", () -> fixture.engine.tasks().complete(AMR_LI, task, Map.of("verdict", "yes")));
+        fixture.assertRejected(
+                "case.suspended", () -> fixture.engine.tasks().complete(AMR_LI, task, Map.of("verdict", "yes")));
         fixture.assertRejected("case.suspended", () -> move(OPERATOR, number, "review", "send"));
-        fixture.assertRejected("operation.suspended-already", () -> operations.setCaseSuspended(ADMIN, number, true, REASON));
+        fixture.assertRejected(
+                "operation.suspended-already", () -> operations.setCaseSuspended(ADMIN, number, true, REASON));
 
         String unsent = fixture.submit();
         operations.setServiceSuspended(OPERATOR, "letter", true, REASON);
@@ -200,7 +208,10 @@ class ManualInterventionTest {
         assertThat(operations.services(OPERATOR)).singleElement().satisfies(service -> {
             assertThat(service.suspended()).isTrue();
             assertThat(service.versions())
-                    .extracting(ProcessAdminService.Version::number, ProcessAdminService.Version::open, ProcessAdminService.Version::suspended)
+                    .extracting(
+                            ProcessAdminService.Version::number,
+                            ProcessAdminService.Version::open,
+                            ProcessAdminService.Version::suspended)
                     .containsExactly(tuple(2, 0L, 0L), tuple(1, 2L, 2L));
         });
 
@@ -248,7 +259,9 @@ class ManualInterventionTest {
         fixture.complete(AMR_LI, moving);
         fixture.complete(AMR_WANG, moving);
         operations.controlBatch(OPERATOR, id, BatchControl.REPEAT, Reason.MODEL_CORRECTED);
-        assertThat(fixture.awaitBatch(id)).extracting(Batch::done, Batch::failed).containsExactly(3L, 1L);
+        assertThat(fixture.awaitBatch(id))
+                .extracting(Batch::done, Batch::failed)
+                .containsExactly(3L, 1L);
         assertThat(operations.failures(OPERATOR, id)).containsExactly(new Failure(moving, "operation.unmapped", "pay"));
         assertThat(operations.executionState(OPERATOR, moving).version()).isOne();
 
@@ -261,7 +274,9 @@ class ManualInterventionTest {
         fixture.runJobs();
         assertThat(fixture.tokens(reviewed.getLast())).containsExactly("transfer");
         assertThat(fixture.tokens(unsent)).containsExactly("review");
-        assertThat(fixture.conformanceFindings()).hasSize(3).allMatch(message -> message.contains("was migrated manually"));
+        assertThat(fixture.conformanceFindings())
+                .hasSize(3)
+                .allMatch(message -> message.contains("was migrated manually"));
     }
 
     @Test
@@ -270,7 +285,8 @@ class ManualInterventionTest {
         String restarted = fixture.submitAndRunJobs();
         operations.restart(OPERATOR, restarted, List.of("review"), REASON);
         fixture.deploy(BPMN.replace("Letter", "Newer letter"));
-        fixture.awaitBatch(fixture.startBatch(operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of()))));
+        fixture.awaitBatch(
+                fixture.startBatch(operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of()))));
         fixture.deploy(BPMN.replace("Letter", "Newest letter"));
         DryRun moved = operations.dryRun(ADMIN, Request.migration("letter", 2, 3, Map.of()));
         Batch migration = fixture.awaitBatch(fixture.startBatch(ADMIN, moved, REASON));
@@ -280,7 +296,8 @@ class ManualInterventionTest {
         assertThat(all.items()).extracting(ProcessAdminService.Item::id).containsExactlyInAnyOrder(plain, restarted);
         fixture.assertRejected("deviation.not-authorised", () -> fixture.startBatch(OPERATOR, all, REASON));
         fixture.assertRejected("operation.role", () -> fixture.startBatch(AUDITOR, moved, REASON));
-        fixture.assertRejected("operation.role", () -> operations.controlBatch(AUDITOR, migration.id(), BatchControl.REPEAT, REASON));
+        fixture.assertRejected(
+                "operation.role", () -> operations.controlBatch(AUDITOR, migration.id(), BatchControl.REPEAT, REASON));
         String given = fixture.startBatch(AUDITOR, all, REASON);
         fixture.awaitBatch(given);
         assertThat(operations.failures(AUDITOR, given))
@@ -288,25 +305,36 @@ class ManualInterventionTest {
                 .extracting(Failure::code)
                 .containsExactly("operation.not-found-yet", "operation.not-found-yet");
         assertThat(fixture.conformanceFindings()).hasSize(5);
-        fixture.assertRejected("deviation.not-authorised", () -> operations.controlBatch(OPERATOR, given, BatchControl.REPEAT, REASON));
+        fixture.assertRejected(
+                "deviation.not-authorised",
+                () -> operations.controlBatch(OPERATOR, given, BatchControl.REPEAT, REASON));
         operations.controlBatch(AUDITOR, given, BatchControl.REPEAT, REASON);
         assertThat(fixture.awaitBatch(given).done()).isEqualTo(2);
-        assertThat(unrecordedDeviations(plain)).as("one person records nothing").containsExactly("migrated", "migrated");
+        assertThat(unrecordedDeviations(plain))
+                .as("one person records nothing")
+                .containsExactly("migrated", "migrated");
 
         Actor second = UngatedEngineFixture.person("p-admin-2", "it", Actor.Role.ADMINISTRATOR);
         DryRun confirmation = operations.dryRun(second, Request.confirmation(fixture.batch(given)));
         fixture.assertRejected("deviation.same-person", () -> fixture.startBatch(AUDITOR, confirmation, REASON));
         fixture.assertRejected("deviation.own-act", () -> fixture.startBatch(ADMIN, confirmation, REASON));
-        fixture.assertRejected("operation.no-ground", () -> fixture.startBatch(second, confirmation, Reason.LAW_CHANGED));
-        assertThat(fixture.awaitBatch(fixture.startBatch(second, confirmation, REASON)).done())
+        fixture.assertRejected(
+                "operation.no-ground", () -> fixture.startBatch(second, confirmation, Reason.LAW_CHANGED));
+        assertThat(fixture.awaitBatch(fixture.startBatch(second, confirmation, REASON))
+                        .done())
                 .isEqualTo(2);
 
         assertThat(unrecordedDeviations(plain)).as("the earlier migration").containsExactly("migrated");
         assertThat(unrecordedDeviations(restarted)).containsExactly("modified", "migrated");
-        assertThat(fixture.engine.certifications().get(AUDITOR, plain).findings().getLast()).satisfies(recorded -> {
-            assertThat(recorded.proposals().getFirst().by().id()).isEqualTo(AUDITOR.personId());
-            assertThat(recorded.recorded().orElseThrow().by().id()).isEqualTo(second.personId());
-        });
+        assertThat(fixture.engine
+                        .certifications()
+                        .get(AUDITOR, plain)
+                        .findings()
+                        .getLast())
+                .satisfies(recorded -> {
+                    assertThat(recorded.proposals().getFirst().by().id()).isEqualTo(AUDITOR.personId());
+                    assertThat(recorded.recorded().orElseThrow().by().id()).isEqualTo(second.personId());
+                });
         assertThat(operations.dryRun(AUDITOR, proposal).items()).isEmpty();
         assertThat(fixture.conformanceFindings()).hasSize(5);
     }
@@ -342,13 +370,16 @@ class ManualInterventionTest {
                 .extracting(task -> task.element())
                 .containsExactly("examine", "examine");
         assertThat(operations.executionState(OPERATOR, number).definitionId()).startsWith("post:1");
-        assertThat(fixture.steps(number, "version-changed").getFirst().details()).containsEntry("called", "letter");
+        assertThat(fixture.steps(number, "version-changed").getFirst().details())
+                .containsEntry("called", "letter");
         fixture.engine.models().deploy(ANALYST, "post", ProcessAdminFixture.files(POST.replace("Post", "Newer post")));
         assertThat(operations.mappings(OPERATOR, Request.migration("post", 1, 2, Map.of())))
                 .extracting(Mapping::element, Mapping::cases)
                 .containsExactly(tuple("letters", 1L));
         fixture.complete(AMR_LI, number);
-        assertThat(fixture.conformanceFindings()).hasSize(2).allMatch(message -> message.contains("was migrated manually"));
+        assertThat(fixture.conformanceFindings())
+                .hasSize(2)
+                .allMatch(message -> message.contains("was migrated manually"));
 
         fixture.recordDeviations(migration);
         assertThat(unrecordedDeviations(number)).isEmpty();
@@ -363,7 +394,8 @@ class ManualInterventionTest {
         fixture.deploy(plain.replace("\"review\"", "\"examine\""));
         DryRun preview = operations.dryRun(OPERATOR, Request.migration("letter", 2, 3, Map.of()));
         assertThat(fixture.awaitBatch(fixture.startBatch(preview)).done()).isEqualTo(1);
-        fixture.assertRejected("operation.locked", () -> operations.editVariable(OPERATOR, number, "capital", "5", "6", REASON));
+        fixture.assertRejected(
+                "operation.locked", () -> operations.editVariable(OPERATOR, number, "capital", "5", "6", REASON));
     }
 
     @Test
@@ -374,8 +406,10 @@ class ManualInterventionTest {
         String number = fixture.submitAndRunJobs();
         String task = fixture.engine.tasks().inbox(both, number).getFirst().id();
         fixture.deploy(BPMN);
-        fixture.awaitBatch(fixture.startBatch(both, operations.dryRun(both, Request.migration("letter", 2, 3, Map.of())), REASON));
-        fixture.assertRejected("task.four-eyes", () -> fixture.engine.tasks().complete(both, task, Map.of("verdict", "yes")));
+        fixture.awaitBatch(
+                fixture.startBatch(both, operations.dryRun(both, Request.migration("letter", 2, 3, Map.of())), REASON));
+        fixture.assertRejected(
+                "task.four-eyes", () -> fixture.engine.tasks().complete(both, task, Map.of("verdict", "yes")));
     }
 
     @Test
@@ -384,8 +418,10 @@ class ManualInterventionTest {
                 AMR_LI.personId(), "amr", Set.of(Actor.Role.CLERK, Actor.Role.PROCESS_OPERATOR), AMR_LI.groups());
         String number = fixture.submitAndRunJobs();
         fixture.complete(both, number);
-        fixture.assertRejected("task.four-eyes-course", () -> operations.editVariable(both, number, "company", "天山乳业", "昆仑", REASON));
-        fixture.assertRejected("task.four-eyes-course", () -> operations.restart(both, number, List.of("confirm"), REASON));
+        fixture.assertRejected(
+                "task.four-eyes-course", () -> operations.editVariable(both, number, "company", "天山乳业", "昆仑", REASON));
+        fixture.assertRejected(
+                "task.four-eyes-course", () -> operations.restart(both, number, List.of("confirm"), REASON));
 
         fixture.deploy(BPMN.replace("\"review\"", "\"examine\""));
         String id = fixture.startBatch(operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of())));
@@ -397,6 +433,7 @@ class ManualInterventionTest {
         String task = fixture.engine.tasks().inbox(AMR_WANG, number).getFirst().id();
         DryRun third = operations.dryRun(OPERATOR, Request.migration("letter", 1, 3, Map.of()));
         assertThat(fixture.awaitBatch(fixture.startBatch(third)).done()).isOne();
-        fixture.assertRejected("task.four-eyes", () -> fixture.engine.tasks().complete(both, task, Map.of("verdict", "yes")));
+        fixture.assertRejected(
+                "task.four-eyes", () -> fixture.engine.tasks().complete(both, task, Map.of("verdict", "yes")));
     }
 }

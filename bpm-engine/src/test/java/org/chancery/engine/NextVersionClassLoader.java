@@ -41,14 +41,17 @@ final class NextVersionClassLoader extends URLClassLoader {
             """;
 
     NextVersionClassLoader() {
-        super(new URL[] {codeLocation(EngineNode.class), codeLocation(NextVersionClassLoader.class)}, NextVersionClassLoader.class.getClassLoader());
+        super(
+                new URL[] {codeLocation(EngineNode.class), codeLocation(NextVersionClassLoader.class)},
+                NextVersionClassLoader.class.getClassLoader());
     }
 
     private static URL codeLocation(Class<?> type) {
         return type.getProtectionDomain().getCodeSource().getLocation();
     }
 
-    VersionedNode createNode(Path directory, String url, Ledger ledger, SubjectKeyStore keys) throws ReflectiveOperationException {
+    VersionedNode createNode(Path directory, String url, Ledger ledger, SubjectKeyStore keys)
+            throws ReflectiveOperationException {
         return (VersionedNode) loadClass(LoadedVersionNodeFixture.class.getName())
                 .getConstructors()[0]
                 .newInstance(directory, url, ledger, keys);
@@ -60,8 +63,9 @@ final class NextVersionClassLoader extends URLClassLoader {
             return stream(CHANGES);
         }
         if (name.endsWith(".create.engine.sql")) {
-            return stream(insertAfter("create table ACT_RU_TASK (", "A_ varchar(64), B_ varchar(64),", readResource(name))
-                    + OPERATON_ALSO_CREATES);
+            return stream(
+                    insertAfter("create table ACT_RU_TASK (", "A_ varchar(64), B_ varchar(64),", readResource(name))
+                            + OPERATON_ALSO_CREATES);
         }
         return name.endsWith("/mapping/entity/Task.xml") ? stream(taskMapping(name)) : super.getResourceAsStream(name);
     }

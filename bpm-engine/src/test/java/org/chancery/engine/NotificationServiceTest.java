@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.NotificationChannel.Envelope;
+import org.chancery.engine.NotificationService.CaseNotification;
 import org.chancery.engine.NotificationService.Contact;
 import org.chancery.engine.NotificationService.DeliveryStatus;
 import org.chancery.engine.NotificationService.Kind;
-import org.chancery.engine.NotificationService.CaseNotification;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
@@ -77,7 +77,8 @@ class NotificationServiceTest {
     @Test
     void eachChangeCreatesOneNotificationWithItsDeadline() {
         String number = fixture.submit(applicant);
-        CaseService.Summary filed = fixture.engine.cases().view(applicant, number).summary();
+        CaseService.Summary filed =
+                fixture.engine.cases().view(applicant, number).summary();
         assertThat(newest(applicant).due()).isPresent().isEqualTo(filed.promised());
 
         fixture.complete(AMR_LI, number, Map.of("verdict", "more"));
@@ -109,7 +110,9 @@ class NotificationServiceTest {
             fixture.ledger.quorum(true);
         }
         fixture.submitAndGrant(PermitFixture.newApplicant()); // the gate is open again
-        assertThat(notifications.list(applicant, 10)).map(CaseNotification::kind).containsExactly(Kind.RECEIVED);
+        assertThat(notifications.list(applicant, 10))
+                .map(CaseNotification::kind)
+                .containsExactly(Kind.RECEIVED);
     }
 
     @Test
@@ -120,7 +123,9 @@ class NotificationServiceTest {
         assertThat(notifications.unreadCount(applicant)).isEqualTo(2);
         notifications.markRead(applicant, newest);
         assertThat(notifications.unreadCount(applicant)).isOne();
-        assertThat(notifications.list(applicant, 10)).map(CaseNotification::read).containsExactly(true, false);
+        assertThat(notifications.list(applicant, 10))
+                .map(CaseNotification::read)
+                .containsExactly(true, false);
     }
 
     @Test
@@ -139,7 +144,9 @@ class NotificationServiceTest {
         fixture.advanceClock(DAY.multipliedBy(2));
         awaitCondition("the second delay", () -> newest(applicant).due().isEmpty());
 
-        assertThat(notifications.list(applicant, 10)).map(CaseNotification::kind).containsExactly(Kind.LATE, Kind.LATE, Kind.RECEIVED);
+        assertThat(notifications.list(applicant, 10))
+                .map(CaseNotification::kind)
+                .containsExactly(Kind.LATE, Kind.LATE, Kind.RECEIVED);
         assertThat(newest(finished).kind()).isEqualTo(Kind.CLOSED);
     }
 
@@ -156,12 +163,15 @@ class NotificationServiceTest {
                         .noneMatch(number -> sentMessages(number).isEmpty()));
         awaitDelivery(refused, DeliveryStatus.NOT_SENT);
         // The retry is pending or already sent: on a slow machine the ten-second delay may have elapsed.
-        awaitCondition("the first outcome", () -> !newest(applicant).deliveries().containsValue(DeliveryStatus.UNCONFIRMED));
+        awaitCondition(
+                "the first outcome", () -> !newest(applicant).deliveries().containsValue(DeliveryStatus.UNCONFIRMED));
 
         fixture.advanceClock(Duration.ofHours(2));
         awaitDelivery(applicant, DeliveryStatus.SENT);
 
-        assertThat(sentMessages(again)).map(letter -> letter.notification().id()).containsExactly(again + ".1", again + ".1");
+        assertThat(sentMessages(again))
+                .map(letter -> letter.notification().id())
+                .containsExactly(again + ".1", again + ".1");
         assertThat(fixture.publicRecords()).contains("notices-settled").doesNotContain("example.org");
         assertThat(sentMessages(never)).hasSize(1);
         assertThat(sentMessages(perhaps)).hasSize(1);
@@ -185,7 +195,9 @@ class NotificationServiceTest {
 
         fixture.advanceClock(Duration.ofHours(2));
         awaitDelivery(applicant, DeliveryStatus.SENT);
-        assertThat(sentMessages(number)).map(letter -> letter.notification().kind()).containsExactly(Kind.RECEIVED, Kind.CLOSED);
+        assertThat(sentMessages(number))
+                .map(letter -> letter.notification().kind())
+                .containsExactly(Kind.RECEIVED, Kind.CLOSED);
     }
 
     @Test
@@ -205,7 +217,11 @@ class NotificationServiceTest {
         try (Engine next = nodes.start()) {
             awaitCondition("what waited", () -> !sentMessages(waiting).isEmpty());
             assertThat(sentMessages(inFlight)).hasSize(1);
-            assertThat(next.backOffice().notifications().list(applicant, 1).getFirst().deliveries())
+            assertThat(next.backOffice()
+                            .notifications()
+                            .list(applicant, 1)
+                            .getFirst()
+                            .deliveries())
                     .containsEntry("mail", DeliveryStatus.UNCONFIRMED);
         }
     }
@@ -222,12 +238,18 @@ class NotificationServiceTest {
             engine.shards().add(ADMIN, "east", Set.of("31"));
             RelocationServiceFixture.RETRY.call(() -> engine.shards().engine("east")); // the shard starts automatically
             NotificationService all = engine.backOffice().notifications();
-            String here = RelocationServiceFixture.submit(engine, applicant, "leave", RelocationServiceFixture.form("pine", "6501", "elsewhere"));
+            String here = RelocationServiceFixture.submit(
+                    engine, applicant, "leave", RelocationServiceFixture.form("pine", "6501", "elsewhere"));
             channels.registerContact(all, applicant, new Contact("mail", "founder@example.org", "en"));
-            String there = RelocationServiceFixture.submit(engine, applicant, "leave", RelocationServiceFixture.form("larch", "3101", "elsewhere"));
+            String there = RelocationServiceFixture.submit(
+                    engine, applicant, "leave", RelocationServiceFixture.form("larch", "3101", "elsewhere"));
 
-            awaitCondition("both", () -> !sentMessages(here).isEmpty() && !sentMessages(there).isEmpty());
-            assertThat(all.list(applicant, 10)).map(CaseNotification::caseNumber).containsExactly(there, here);
+            awaitCondition(
+                    "both",
+                    () -> !sentMessages(here).isEmpty() && !sentMessages(there).isEmpty());
+            assertThat(all.list(applicant, 10))
+                    .map(CaseNotification::caseNumber)
+                    .containsExactly(there, here);
             all.markRead(applicant, Set.of(there + ".1"));
             assertThat(all.unreadCount(applicant)).isOne();
             Contact other = new Contact("mail", "moved@example.org", "en");
@@ -240,7 +262,8 @@ class NotificationServiceTest {
             RatingService ratings = engine.backOffice().ratings();
             for (String number : List.of(here, there)) {
                 RelocationServiceFixture.decide(engine, number, "granted");
-                ratings.rate(applicant, number, RatingService.Grade.DISSATISFIED, "", ""); // no follow-up is deployed here
+                ratings.rate(
+                        applicant, number, RatingService.Grade.DISSATISFIED, "", ""); // no follow-up is deployed here
             }
             assertThat(ratings.totals()).map(RatingService.Totals::open).containsExactly(2L);
         }
@@ -260,14 +283,17 @@ class NotificationServiceTest {
 
         Actor other = PermitFixture.newApplicant();
         fixture.submit(other);
-        assertThatThrownBy(() -> notifications.confirmContact(other, "mail", code)).hasMessageContaining("notice.no-code");
-        assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", "")).hasMessageContaining("notice.code");
+        assertThatThrownBy(() -> notifications.confirmContact(other, "mail", code))
+                .hasMessageContaining("notice.no-code");
+        assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", ""))
+                .hasMessageContaining("notice.code");
         notifications.confirmContact(applicant, "mail", code);
         assertThat(notifications.contacts(applicant)).containsExactly(next);
         assertThat(notifications.unverifiedContacts(applicant)).isEmpty();
 
         notifications.unsubscribe(applicant, "mail");
-        assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", code)).hasMessageContaining("notice.no-code");
+        assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", code))
+                .hasMessageContaining("notice.no-code");
     }
 
     @Test
@@ -276,32 +302,38 @@ class NotificationServiceTest {
         Contact thirdParty = new Contact("mail", "stranger@example.org", "en");
         notifications.requestVerification(applicant, thirdParty);
         for (int guess = 0; guess < 5; guess++) {
-            assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", "1")).hasMessageContaining("notice.code");
+            assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", "1"))
+                    .hasMessageContaining("notice.code");
         }
         String guessedAt = channels.takeCode(thirdParty);
-        assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", guessedAt)).hasMessageContaining("notice.no-code");
+        assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", guessedAt))
+                .hasMessageContaining("notice.no-code");
 
-        assertThatThrownBy(() -> notifications.requestVerification(applicant, new Contact("mail", "unknown@example.org", "en")))
+        assertThatThrownBy(() ->
+                        notifications.requestVerification(applicant, new Contact("mail", "unknown@example.org", "en")))
                 .hasMessageContaining("notice.code-not-sent");
         for (int codes = 2; codes < NotificationService.MAX_CODES_PER_DAY; codes++) {
             notifications.unsubscribe(applicant, "mail"); // does not reset the count
             notifications.requestVerification(applicant, thirdParty);
             channels.takeCode(thirdParty);
         }
-        assertThatThrownBy(() -> notifications.requestVerification(applicant, thirdParty)).hasMessageContaining("notice.many-codes");
+        assertThatThrownBy(() -> notifications.requestVerification(applicant, thirdParty))
+                .hasMessageContaining("notice.many-codes");
 
         fixture.advanceClock(DAY);
         notifications.requestVerification(applicant, thirdParty);
         String old = channels.takeCode(thirdParty);
         fixture.advanceClock(NotificationService.CODE_VALIDITY);
-        assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", old)).hasMessageContaining("notice.no-code");
+        assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", old))
+                .hasMessageContaining("notice.no-code");
         assertThat(notifications.contacts(applicant)).isEmpty();
     }
 
     @Test
     void addressIsValidatedRemovedAndErased() {
         Contact contact = new Contact("mail", "founder@example.org", "zh-CN");
-        assertThatThrownBy(() -> notifications.requestVerification(applicant, contact)).hasMessageContaining("notice.no-case");
+        assertThatThrownBy(() -> notifications.requestVerification(applicant, contact))
+                .hasMessageContaining("notice.no-case");
         String number = fixture.submitAndGrant(applicant);
         assertThatThrownBy(() -> notifications.requestVerification(applicant, new Contact("mail", "founder", "en")))
                 .hasMessageContaining("notice.address");
@@ -317,9 +349,11 @@ class NotificationServiceTest {
         assertThat(notifications.contacts(applicant)).containsExactly(contact);
         assertThat(fixture.engine.cases().view(applicant, number).toString()).doesNotContain("example.org");
         ErasureService erasures = fixture.engine.erasures();
-        String erasure = erasures.request(OFFICER, number, applicant.personId(), ErasureService.LegalBasis.COURT_ORDER, false);
+        String erasure =
+                erasures.request(OFFICER, number, applicant.personId(), ErasureService.LegalBasis.COURT_ORDER, false);
         erasures.confirm(SECOND_OFFICER, erasure);
         assertThat(notifications.contacts(applicant)).isEmpty();
-        assertThatThrownBy(() -> notifications.requestVerification(applicant, contact)).hasMessageContaining("person.erased");
+        assertThatThrownBy(() -> notifications.requestVerification(applicant, contact))
+                .hasMessageContaining("person.erased");
     }
 }

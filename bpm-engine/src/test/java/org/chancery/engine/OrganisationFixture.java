@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.DatabaseFixture;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
 
 /**
@@ -284,7 +284,8 @@ public final class OrganisationFixture implements AutoCloseable {
     public void assertConsistentAndConformant(Clock clock) {
         LicenceNodeFixture.assertMatchesLedger(node);
         assertThat(EngineNode.checkConformance(ledger, Locale.ENGLISH, clock).findings())
-                .filteredOn(finding -> finding.kind() != ConformanceReport.Kind.OMISSION) // these models have no legal clock
+                .filteredOn(finding ->
+                        finding.kind() != ConformanceReport.Kind.OMISSION) // these models have no legal clock
                 .isEmpty();
     }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.OrganisationFixture.CHIEF;
 import static org.chancery.engine.OrganisationFixture.COUNTER;
-import static org.chancery.engine.LicenceNodeFixture.awaitCondition;
 import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
@@ -21,22 +20,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.OrganisationService.SubstitutionTerms;
 import org.chancery.engine.OrganisationService.Department;
 import org.chancery.engine.OrganisationService.Member;
 import org.chancery.engine.OrganisationService.Position;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.OrganisationService.SubstitutionTerms;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /** Tests task handover, the organisation chart and substitutes. */
@@ -75,7 +68,8 @@ class OrganisationServiceTest {
         }
     }
 
-    private static SubstitutionTerms substitutionTerms(Actor absent, Actor substitute, int fromDay, int untilDay, String... services) {
+    private static SubstitutionTerms substitutionTerms(
+            Actor absent, Actor substitute, int fromDay, int untilDay, String... services) {
         Instant now = CLOCK.instant();
         return new SubstitutionTerms(
                 absent.personId(),
@@ -90,7 +84,9 @@ class OrganisationServiceTest {
     }
 
     private static List<String> inbox(Actor actor) {
-        return fixture.tasks.inbox(actor).stream().map(UserTaskService.Task::caseNumber).toList();
+        return fixture.tasks.inbox(actor).stream()
+                .map(UserTaskService.Task::caseNumber)
+                .toList();
     }
 
     private static List<String> cases(Actor actor) {
@@ -118,7 +114,8 @@ class OrganisationServiceTest {
         for (int round = 0; round < 5; round++) {
             String task = fixture.task(fixture.submit("permit"), "check");
             List<Throwable> rejections =
-                    OrganisationFixture.race(() -> fixture.tasks.claim(AMR_LI, task), () -> fixture.tasks.claim(AMR_WANG, task))
+                    OrganisationFixture.race(
+                                    () -> fixture.tasks.claim(AMR_LI, task), () -> fixture.tasks.claim(AMR_WANG, task))
                             .stream()
                             .flatMap(Optional::stream)
                             .toList();
@@ -189,7 +186,9 @@ class OrganisationServiceTest {
         fixture.assertRejected("task.other-jurisdiction", () -> fixture.complete(clerk, other, "check"));
         fixture.assertRejected("task.colleague-unfit", () -> organisation.assign(CHIEF, task, "p-north"));
         fixture.assertRejected("task.assign-others", () -> organisation.assign(chief, task, "p-li"));
-        fixture.assertRejected("person.substitute-others", () -> organisation.createSubstitution(chief, substitutionTerms(AMR_LI, chief, 0, 1)));
+        fixture.assertRejected(
+                "person.substitute-others",
+                () -> organisation.createSubstitution(chief, substitutionTerms(AMR_LI, chief, 0, 1)));
         assertThat(organisation.chart(clerk).members())
                 .filteredOn(member -> member.personId().equals("p-north"))
                 .map(Member::groups)
@@ -208,19 +207,22 @@ class OrganisationServiceTest {
 
         organisation.assignPosition(ADMIN, "p-leaving", "", false);
         fixture.assertRejected("task.other-position", () -> fixture.tasks.claim(clerk, task));
-        fixture.assertRejected("", () -> organisation.enrol(List.of(moved, FOUNDER))); // nothing changed, so nothing is recorded
+        fixture.assertRejected(
+                "", () -> organisation.enrol(List.of(moved, FOUNDER))); // nothing changed, so nothing is recorded
     }
 
     @Test
     void administratorsChangeTheOrganisationAndItStaysConsistent() {
         Department south = new Department("south", "amr", "南区分局", Set.of("6531"));
         fixture.assertRejected("person.chart-administrators", () -> organisation.saveDepartment(CHIEF, south));
-        fixture.assertRejected("person.chart-administrators", () -> organisation.assignPosition(CHIEF, "p-li", "registrar", true));
+        fixture.assertRejected(
+                "person.chart-administrators", () -> organisation.assignPosition(CHIEF, "p-li", "registrar", true));
         fixture.assertRejected("person.not-staff", () -> organisation.chart(FOUNDER));
         organisation.saveDepartment(ADMIN, south);
         fixture.assertRejected(
                 "field.chart-within",
-                () -> organisation.savePosition(ADMIN, new Position("desk", "south", "窗口", Set.of("amr"), Set.of("65"))));
+                () -> organisation.savePosition(
+                        ADMIN, new Position("desk", "south", "窗口", Set.of("amr"), Set.of("65"))));
         fixture.assertRejected(
                 "field.chart-groups",
                 () -> organisation.savePosition(ADMIN, new Position("desk", "south", "窗口", Set.of("tax"), Set.of())));
@@ -229,17 +231,22 @@ class OrganisationServiceTest {
                 "field.chart-within",
                 () -> organisation.saveDepartment(ADMIN, new Department("south", "amr", "南区分局", Set.of("6532"))));
         organisation.saveDepartment(ADMIN, new Department("south", "amr", "南疆分局", Set.of("653")));
-        fixture.assertRejected("not-found", () -> organisation.assignPosition(ADMIN, TAX_ZHAO.personId(), "desk", true));
+        fixture.assertRejected(
+                "not-found", () -> organisation.assignPosition(ADMIN, TAX_ZHAO.personId(), "desk", true));
         enrolInPosition("p-south", Role.CLERK, "desk");
         fixture.assertRejected("person.position-in-use", () -> organisation.removePosition(ADMIN, "desk"));
         fixture.assertRejected("person.department-in-use", () -> organisation.removeDepartment(ADMIN, "south"));
         assertThat(organisation.chart(TAX_ZHAO).departments()).isEmpty();
-        assertThat(organisation.chart(AMR_LI).departments()).map(Department::name).containsExactly("北区分局", "南疆分局");
+        assertThat(organisation.chart(AMR_LI).departments())
+                .map(Department::name)
+                .containsExactly("北区分局", "南疆分局");
 
         organisation.assignPosition(ADMIN, "p-south", "", false);
         organisation.removePosition(ADMIN, "desk");
         organisation.removeDepartment(ADMIN, "south");
-        assertThat(organisation.chart(ADMIN).departments()).map(Department::code).containsExactly("north");
+        assertThat(organisation.chart(ADMIN).departments())
+                .map(Department::code)
+                .containsExactly("north");
     }
 
     @Test
@@ -294,9 +301,15 @@ class OrganisationServiceTest {
 
     @Test
     void substitutionCannotBeSetForOthersOrChained() {
-        fixture.assertRejected("person.substitute-others", () -> organisation.createSubstitution(AMR_WANG, substitutionTerms(AMR_LI, AMR_WANG, 0, 2)));
-        fixture.assertRejected("field.deputy", () -> organisation.createSubstitution(AMR_LI, substitutionTerms(AMR_LI, TAX_ZHAO, 0, 2)));
-        fixture.assertRejected("field.period", () -> organisation.createSubstitution(AMR_LI, substitutionTerms(AMR_LI, AMR_WANG, -3, -1)));
+        fixture.assertRejected(
+                "person.substitute-others",
+                () -> organisation.createSubstitution(AMR_WANG, substitutionTerms(AMR_LI, AMR_WANG, 0, 2)));
+        fixture.assertRejected(
+                "field.deputy",
+                () -> organisation.createSubstitution(AMR_LI, substitutionTerms(AMR_LI, TAX_ZHAO, 0, 2)));
+        fixture.assertRejected(
+                "field.period",
+                () -> organisation.createSubstitution(AMR_LI, substitutionTerms(AMR_LI, AMR_WANG, -3, -1)));
         assertThat(OrganisationFixture.race(
                         () -> organisation.createSubstitution(AMR_LI, substitutionTerms(AMR_LI, AMR_WANG, 0, 2)),
                         () -> organisation.createSubstitution(AMR_WANG, substitutionTerms(AMR_WANG, COUNTER, 1, 3))))
@@ -306,7 +319,9 @@ class OrganisationServiceTest {
 
         organisation.createSubstitution(AMR_LI, substitutionTerms(AMR_LI, AMR_WANG, 4, 6, "permit"));
         organisation.createSubstitution(AMR_LI, substitutionTerms(AMR_LI, COUNTER, 4, 6, "survey"));
-        fixture.assertRejected("field.covered-already", () -> organisation.createSubstitution(AMR_LI, substitutionTerms(AMR_LI, CHIEF, 5, 7)));
+        fixture.assertRejected(
+                "field.covered-already",
+                () -> organisation.createSubstitution(AMR_LI, substitutionTerms(AMR_LI, CHIEF, 5, 7)));
     }
 
     @Test
@@ -321,8 +336,10 @@ class OrganisationServiceTest {
             all.assignPosition(ADMIN, "p-wang", "west", true);
             all.createSubstitution(
                     AMR_LI,
-                    new SubstitutionTerms("p-li", "p-counter", Instant.EPOCH, Instant.now().plusSeconds(3600), Set.of()));
-            String number = RelocationServiceFixture.submit(engine, FOUNDER, "arrive", RelocationServiceFixture.form("pine", "3101", ""));
+                    new SubstitutionTerms(
+                            "p-li", "p-counter", Instant.EPOCH, Instant.now().plusSeconds(3600), Set.of()));
+            String number = RelocationServiceFixture.submit(
+                    engine, FOUNDER, "arrive", RelocationServiceFixture.form("pine", "3101", ""));
             assertThat(node.engine().shards().shardOf(number)).isEqualTo(ShardedNodeFixture.EAST);
 
             String task = engine.tasks().inbox(COUNTER, number).getFirst().id();

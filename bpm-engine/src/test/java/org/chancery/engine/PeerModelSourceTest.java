@@ -36,7 +36,8 @@ class PeerModelSourceTest {
 
     @Test
     void fileWithTheWrongHashIsRejected() {
-        assertThat(fetch(request -> Optional.of(request == 1 ? new byte[] {'x', 'y'} : MODEL), () -> requests.get() > 2))
+        assertThat(fetch(
+                        request -> Optional.of(request == 1 ? new byte[] {'x', 'y'} : MODEL), () -> requests.get() > 2))
                 .hasValueSatisfying(file -> assertThat(file).isEqualTo(MODEL));
     }
 }

@@ -17,10 +17,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.fixtures.TestTimers;
-import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.ConformanceChecker;
 
 /**
@@ -118,7 +118,8 @@ final class PermitFixture implements AutoCloseable {
         };
         ServiceBundle bundle = new ServiceBundle(
                 "permit",
-                UngatedEngineFixture.files("permit.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE, "look.form", LOOK),
+                UngatedEngineFixture.files(
+                        "permit.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE, "look.form", LOOK),
                 Map.of("promise", promise, "ask", ask));
         EngineConfig.Database database =
                 DatabaseFixture.in(directory.resolve(UUID.randomUUID().toString()));

@@ -3,8 +3,8 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.LicenceNodeFixture.assertMatchesLedger;
-import static org.chancery.engine.LicenceNodeFixture.submit;
 import static org.chancery.engine.LicenceNodeFixture.await;
+import static org.chancery.engine.LicenceNodeFixture.submit;
 import static org.chancery.engine.LicenceNodeFixture.task;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
@@ -215,7 +215,8 @@ class PostgresCrashIT {
         }
         LicenceNodeFixture another = new LicenceNodeFixture(directory, createDatabase("another"));
         another.start().close();
-        assertThatThrownBy(new LicenceNodeFixture(another, databaseConfig("older"))::start).hasMessageContaining("another ledger");
+        assertThatThrownBy(new LicenceNodeFixture(another, databaseConfig("older"))::start)
+                .hasMessageContaining("another ledger");
     }
 
     private static void copy(String url, String name) throws Exception {

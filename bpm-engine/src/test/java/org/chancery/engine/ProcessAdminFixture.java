@@ -23,8 +23,8 @@ import org.chancery.engine.ProcessAdminService.DryRun;
 import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.ProcessAdminService.State;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.operaton.bpm.engine.ManagementService;
@@ -119,7 +119,8 @@ final class ProcessAdminFixture implements AutoCloseable {
     void start() {
         ServiceBundle bundle = bundle(broken, name -> failure.get().apply(name));
         engine = EngineNode.start(
-                new EngineConfig("engine-1", node.databaseConfig(), Clock.systemUTC(), List.of(bundle), Map.of(), false),
+                new EngineConfig(
+                        "engine-1", node.databaseConfig(), Clock.systemUTC(), List.of(bundle), Map.of(), false),
                 node.ledger,
                 node.keys);
         checker = engine.newConformanceChecker();
@@ -209,7 +210,8 @@ final class ProcessAdminFixture implements AutoCloseable {
     Batch awaitBatch(String id) throws InterruptedException {
         for (Batch seen = batch(id); seen.state() != State.FINISHED; seen = batch(id)) {
             Batch before = seen;
-            LicenceNodeFixture.awaitCondition("the batch gets on", () -> !batch(id).equals(before));
+            LicenceNodeFixture.awaitCondition(
+                    "the batch gets on", () -> !batch(id).equals(before));
         }
         return batch(id);
     }
@@ -227,11 +229,12 @@ final class ProcessAdminFixture implements AutoCloseable {
     /** Returns everything that a witness would report against the whole ledger. */
     List<String> conformanceFindings() {
         for (; checkedLeaves < engine.ledger().head().size(); checkedLeaves++) {
-            for (ConformanceFinding found :
-                    checker.check(checkedLeaves, engine.ledger().leaf(checkedLeaves).publicPart())) {
+            for (ConformanceFinding found : checker.check(
+                    checkedLeaves, engine.ledger().leaf(checkedLeaves).publicPart())) {
                 if (found instanceof ConformanceFinding.Deviation deviation) {
                     findings.add(deviation.reason());
-                } else if (!(found instanceof ConformanceFinding.Conformant || found instanceof ConformanceFinding.Recorded)) {
+                } else if (!(found instanceof ConformanceFinding.Conformant
+                        || found instanceof ConformanceFinding.Recorded)) {
                     findings.add(found.toString());
                 }
             }

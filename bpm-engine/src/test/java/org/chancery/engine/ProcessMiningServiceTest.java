@@ -28,10 +28,10 @@ import org.chancery.engine.ProcessMiningService.Variant;
 import org.chancery.engine.StatisticsService.Period;
 import org.chancery.engine.StatisticsService.TargetStatus;
 import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.DatabaseFixture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -130,8 +130,11 @@ class ProcessMiningServiceTest {
         Analysis analysis = analysis(ANALYST);
         assertThat(mining.count(ANALYST, selection())).isEqualTo(3);
         assertThat(analysis.variants())
-                .extracting(Variant::cases, Variant::outcome, one -> one.flows().contains("again"), one -> medianHours(one))
-                .containsExactly(tuple(2L, CaseService.Status.GRANTED, false, 2L), tuple(1L, CaseService.Status.GRANTED, true, 7L));
+                .extracting(
+                        Variant::cases, Variant::outcome, one -> one.flows().contains("again"), one -> medianHours(one))
+                .containsExactly(
+                        tuple(2L, CaseService.Status.GRANTED, false, 2L),
+                        tuple(1L, CaseService.Status.GRANTED, true, 7L));
         assertThat(analysis.variants().getLast().steps())
                 .extracting(one -> one.step().element(), one -> one.times(), one -> one.interrupted())
                 .contains(tuple("check", 2, false), tuple("tax", 1, false), tuple("watch", 1, true));
@@ -172,16 +175,23 @@ class ProcessMiningServiceTest {
                 .containsExactly(ofHours(5), ofHours(10));
         CaseHistory history = histories(ANALYST).getFirst();
         assertThat(history.events())
-                .filteredOn(event ->
-                        history.activityRuns().get(event.activityRun()).step().element().equals("check"))
+                .filteredOn(event -> history.activityRuns()
+                        .get(event.activityRun())
+                        .step()
+                        .element()
+                        .equals("check"))
                 .extracting(CaseHistory.Event::type)
-                .containsExactly(EventType.BEGUN, EventType.CLAIMED, EventType.RELEASED, EventType.CLAIMED, EventType.COMPLETED);
+                .containsExactly(
+                        EventType.BEGUN, EventType.CLAIMED, EventType.RELEASED, EventType.CLAIMED, EventType.COMPLETED);
         assertThat(history.events())
                 .allSatisfy(event -> assertThat(
                                 new String(main.leaf(event.entry()).publicPart(), StandardCharsets.UTF_8))
                         .contains(
                                 history.pseudonym(),
-                                history.activityRuns().get(event.activityRun()).step().element()));
+                                history.activityRuns()
+                                        .get(event.activityRun())
+                                        .step()
+                                        .element()));
         assertThat(history.toString()).doesNotContain(number, AMR_LI.personId(), FOUNDER.personId());
     }
 
@@ -193,7 +203,9 @@ class ProcessMiningServiceTest {
 
         CaseHistory seen = histories(UngatedEngineFixture.person("p-head", "tax", Role.SUPERVISOR, "tax"))
                 .getFirst();
-        assertThat(seen.activityRuns()).extracting(activity -> activity.step().element()).containsExactly("tax");
+        assertThat(seen.activityRuns())
+                .extracting(activity -> activity.step().element())
+                .containsExactly("tax");
         assertThat(seen.flows()).isEmpty();
         assertThat(histories(UngatedEngineFixture.person("p-other", "bank", Role.SUPERVISOR, "bank")))
                 .isEmpty();
@@ -230,7 +242,8 @@ class ProcessMiningServiceTest {
 
     private Selection selection() {
         String model = engine.models().versions().getFirst().sha256();
-        return new Selection("permit", model, new Period(periodStart, TIME.instant().plusMillis(1)));
+        return new Selection(
+                "permit", model, new Period(periodStart, TIME.instant().plusMillis(1)));
     }
 
     private Analysis analysis(Actor actor) {

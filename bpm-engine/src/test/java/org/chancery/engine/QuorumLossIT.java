@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.cases.LicenceBundles;
-import org.chancery.engine.h2.H2Directory;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.h2.H2Directory;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
@@ -89,7 +89,8 @@ class QuorumLossIT {
     }
 
     /** State that a rejected command must not change: the rows, the case, its audit trail and the task. */
-    private record ObservedState(List<String> rows, CaseService.View view, List<CaseService.Step> trail, UserTaskService.Detail task) {}
+    private record ObservedState(
+            List<String> rows, CaseService.View view, List<CaseService.Step> trail, UserTaskService.Detail task) {}
 
     private ObservedState captureState(Engine engine, String number, String task) throws SQLException {
         return new ObservedState(
@@ -101,9 +102,11 @@ class QuorumLossIT {
 
     @Test
     void withoutAQuorumACompletionFailsWithinFiveSecondsAndWorksOnceTheVotersAreBack() throws Exception {
-        try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.test/quorum", directory));
+        try (LedgerNode ledgerNode =
+                        LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.test/quorum", directory));
                 Engine engine = start(ledgerNode)) {
-            String number = retry.call(() -> engine.cases().start(FOUNDER, "licence", LicenceBundles.application(), "a"));
+            String number =
+                    retry.call(() -> engine.cases().start(FOUNDER, "licence", LicenceBundles.application(), "a"));
             String task = task(engine, number);
             long head = engine.ledger().head().size();
             ObservedState before = captureState(engine, number, task);
@@ -141,7 +144,8 @@ class QuorumLossIT {
             assertThat(report.differences()).isEmpty();
             assertThat(awaitReceipt(engine, report.head() - 1).text()).isNotEmpty();
         }
-        try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.test/quorum", directory));
+        try (LedgerNode ledgerNode =
+                        LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.test/quorum", directory));
                 Engine engine = start(ledgerNode)) {
             assertThat(engine.audit(AUDITOR).differences()).isEmpty();
         }

@@ -92,7 +92,8 @@ class RatingServiceTest {
     void onlyItsApplicantRatesACaseThatHasEnded() {
         assertRejected(applicant, fixture.submit(applicant), "rating.not-ended");
         String number = fixture.submitAndGrant(applicant);
-        Stream.of(PermitFixture.newApplicant(), AMR_LI, AUDITOR).forEach(other -> assertRejected(other, number, "not-found"));
+        Stream.of(PermitFixture.newApplicant(), AMR_LI, AUDITOR)
+                .forEach(other -> assertRejected(other, number, "not-found"));
         assertThatThrownBy(() -> ratings.rate(applicant, number, Grade.DISSATISFIED, "", "call me"))
                 .hasMessageContaining("rating.phone");
         assertThat(ratings.canRate(applicant, number)).isTrue();
@@ -146,7 +147,8 @@ class RatingServiceTest {
         assertThat(new String(fixture.ledger.leaf(before).publicPart(), StandardCharsets.UTF_8))
                 .contains("\"rated\"", "\"look\"")
                 .doesNotContain(
-                        application.get("case").asText(), application.at("/actor/key").asText())
+                        application.get("case").asText(),
+                        application.at("/actor/key").asText())
                 .doesNotContain(number, COMMENT, "13900000000");
         assertThat(cases.auditTrail(AUDITOR, number)).isEqualTo(trail);
         assertThat(cases.view(AMR_LI, number)).isEqualTo(view);
@@ -171,13 +173,15 @@ class RatingServiceTest {
         String followUp = followUp(number);
         String task = tasks.inbox(HOTLINE, followUp).getFirst().id();
 
-        RatingService.RatedCase subject = ratings.findRatedCase(HOTLINE, followUp).orElseThrow();
+        RatingService.RatedCase subject =
+                ratings.findRatedCase(HOTLINE, followUp).orElseThrow();
         assertThat(subject.summary()).isEqualTo(cases.view(applicant, number).summary());
         assertThat(subject.fields()).map(CaseService.Field::name).containsExactly("company");
         assertThatThrownBy(() -> cases.view(HOTLINE, number)).isInstanceOf(EngineException.NotFound.class);
         assertThat(cases.auditTrail(AUDITOR, number)).isEqualTo(trail);
         Stream.of(AMR_LI, SUPERVISOR, AUDITOR, applicant)
-                .forEach(other -> assertThat(ratings.findRatedCase(other, followUp)).isEmpty());
+                .forEach(other ->
+                        assertThat(ratings.findRatedCase(other, followUp)).isEmpty());
 
         Actor moved = new Actor(AMR_LI.personId(), "hotline", Set.of(Role.CLERK), Set.of("hotline"));
         Actor both = new Actor("p-both", "hotline", Set.of(Role.CLERK), Set.of("hotline", "amr"));

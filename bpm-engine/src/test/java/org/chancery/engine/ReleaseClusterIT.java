@@ -28,7 +28,8 @@ class ReleaseClusterIT extends ThreeNodeFixture {
     @Override
     void start(int node) {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
-        EngineConfig config = ReleaseWorkflowFixture.config("engine-" + node, directory(node), clock, ReleaseWorkflowFixture.files("permit"));
+        EngineConfig config = ReleaseWorkflowFixture.config(
+                "engine-" + node, directory(node), clock, ReleaseWorkflowFixture.files("permit"));
         nodes.put(node, new Node(ledgerNode, EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys())));
     }
 
@@ -40,8 +41,14 @@ class ReleaseClusterIT extends ThreeNodeFixture {
         LocalDate day = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).plusDays(2);
         String id = one.propose(
                 one.createDraft("\"review\"", "\"examine\""),
-                new Terms(REASON, Optional.of(day), MigrationPolicy.MIGRATE, Optional.empty(), Map.of("review", "examine")));
-        ReleaseWorkflowFixture.assertRejected("enactment.same-person", () -> one.releases().approve(ANALYST, id));
+                new Terms(
+                        REASON,
+                        Optional.of(day),
+                        MigrationPolicy.MIGRATE,
+                        Optional.empty(),
+                        Map.of("review", "examine")));
+        ReleaseWorkflowFixture.assertRejected(
+                "enactment.same-person", () -> one.releases().approve(ANALYST, id));
         other.releases().approve(COLLEAGUE, id);
 
         nodes.remove(leader()).crash();

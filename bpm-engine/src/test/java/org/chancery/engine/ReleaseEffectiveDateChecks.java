@@ -7,8 +7,8 @@ import static org.chancery.engine.ReleaseNodeFixture.EAST;
 import static org.chancery.engine.ReleaseNodeFixture.WEST;
 import static org.chancery.engine.ReleaseWorkflowFixture.COLLEAGUE;
 import static org.chancery.engine.ReleaseWorkflowFixture.REASON;
-import static org.chancery.engine.ReleaseWorkflowFixture.termsWithoutMigration;
 import static org.chancery.engine.ReleaseWorkflowFixture.assertRejected;
+import static org.chancery.engine.ReleaseWorkflowFixture.termsWithoutMigration;
 import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
 import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
 import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.chancery.engine.ReleaseService.Proof;
 import org.chancery.engine.ReleaseService.MigrationPolicy;
+import org.chancery.engine.ReleaseService.Proof;
 import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.ReleaseService.Step;
 import org.chancery.engine.ReleaseService.Terms;
@@ -58,7 +58,10 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
                         tuple(State.PROPOSED, ANALYST.personId()),
                         tuple(State.APPROVED, COLLEAGUE.personId()),
                         tuple(State.IN_FORCE, COLLEAGUE.personId()));
-        String files = releaseDriver.drafts().files(ANALYST, releaseDriver.lastRevision(draft)).hash();
+        String files = releaseDriver
+                .drafts()
+                .files(ANALYST, releaseDriver.lastRevision(draft))
+                .hash();
         assertThat(releaseDriver.findRecords("enactment-proposed", id))
                 .singleElement()
                 .asString()
@@ -84,7 +87,10 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
             }
         };
 
-        String number = engine.shards().engine(ShardRegistry.MAIN).cases().start(FOUNDER, releaseDriver.service(), slow, "slow");
+        String number = engine.shards()
+                .engine(ShardRegistry.MAIN)
+                .cases()
+                .start(FOUNDER, releaseDriver.service(), slow, "slow");
 
         assertThat(releaseDriver.executionState(number).version()).isEqualTo(2);
     }
@@ -92,15 +98,26 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
     @Test
     void modelOfAnyMomentIsProvedByTheRecordsOfItsDeploymentAndOfTheNext() throws InterruptedException {
         Instant created = clock.instant();
-        String draft = releaseDriver.drafts().createFromVersion(ANALYST, new ModelRevisionRef.DeployedVersion(releaseDriver.service(), 1), "Other words");
-        releaseDriver.drafts().save(ANALYST, releaseDriver.lastRevision(draft), Map.of(releaseDriver.service() + "_en.properties", "title=New"), Set.of());
+        String draft = releaseDriver
+                .drafts()
+                .createFromVersion(
+                        ANALYST, new ModelRevisionRef.DeployedVersion(releaseDriver.service(), 1), "Other words");
+        releaseDriver
+                .drafts()
+                .save(
+                        ANALYST,
+                        releaseDriver.lastRevision(draft),
+                        Map.of(releaseDriver.service() + "_en.properties", "title=New"),
+                        Set.of());
         releaseDriver.release(draft, termsWithoutMigration(Optional.of(monday)));
         setClock(startOfDay(monday).plusSeconds(3));
         fixture.awaitCondition("it is in force without any filing", () -> releaseDriver.version() == 2);
 
-        Proof before =
-                releases.proveActiveVersion(releaseDriver.service(), startOfDay(monday).minusMillis(1)).orElseThrow();
-        Proof after = releases.proveActiveVersion(releaseDriver.service(), startOfDay(monday)).orElseThrow();
+        Proof before = releases.proveActiveVersion(
+                        releaseDriver.service(), startOfDay(monday).minusMillis(1))
+                .orElseThrow();
+        Proof after = releases.proveActiveVersion(releaseDriver.service(), startOfDay(monday))
+                .orElseThrow();
         assertThat(before.period().version().version()).isEqualTo(1);
         assertThat(before.period().until()).hasValue(startOfDay(monday));
         assertThat(before.successor().map(Receipt::index))
@@ -109,29 +126,39 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
         assertThat(after.successor()).isEmpty();
         assertThat(after.period().release().orElseThrow().reason()).isEqualTo(REASON);
         assertThat(after.files()).containsValue(ModelFiles.hash("title=New"));
-        assertThat(releaseDriver.findRecords("enactment-in-force", releaseDriver.latestRelease(draft).id()).getFirst())
+        assertThat(releaseDriver
+                        .findRecords(
+                                "enactment-in-force",
+                                releaseDriver.latestRelease(draft).id())
+                        .getFirst())
                 .contains(after.files().values());
-        assertThat(releases.proveActiveVersion(releaseDriver.service(), created.minusSeconds(2))).isEmpty();
-        assertThat(releases.proveActiveVersion(releaseDriver.service(), clock.instant().plusSeconds(1)))
+        assertThat(releases.proveActiveVersion(releaseDriver.service(), created.minusSeconds(2)))
+                .isEmpty();
+        assertThat(releases.proveActiveVersion(
+                        releaseDriver.service(), clock.instant().plusSeconds(1)))
                 .isEmpty();
     }
 
     @Test
     void newServiceAndFormAcceptTheFirstApplicationOfTheDay() {
         ReleaseWorkflowFixture fresh = new ReleaseWorkflowFixture(engine, releaseDriver.service() + "fresh");
-        Map<String, String> files = ReleaseWorkflowFixture.files(fresh.service()).texts();
-        fresh.release(releaseDriver.drafts().create(ANALYST, fresh.service(), "New", files), termsWithoutMigration(Optional.of(monday)));
+        Map<String, String> files =
+                ReleaseWorkflowFixture.files(fresh.service()).texts();
+        fresh.release(
+                releaseDriver.drafts().create(ANALYST, fresh.service(), "New", files),
+                termsWithoutMigration(Optional.of(monday)));
         String draft = releaseDriver.createDraft();
         String form = files.get("apply.form").replace("[", "[{\"type\":\"textfield\",\"key\":\"note\"},");
         releaseDriver.drafts().save(ANALYST, releaseDriver.lastRevision(draft), Map.of("apply.form", form), Set.of());
         releaseDriver.release(draft, termsWithoutMigration(Optional.of(monday.plusDays(1))));
 
         setClock(startOfDay(monday));
-        String first =
-                RelocationServiceFixture.submit(engine.shards().engine(ShardRegistry.MAIN), FOUNDER, fresh.service(), Map.of("district", WEST));
+        String first = RelocationServiceFixture.submit(
+                engine.shards().engine(ShardRegistry.MAIN), FOUNDER, fresh.service(), Map.of("district", WEST));
         assertThat(fresh.executionState(first).version()).isEqualTo(1);
         setClock(startOfDay(monday.plusDays(1)));
-        String number = RelocationServiceFixture.submit(engine, FOUNDER, releaseDriver.service(), Map.of("district", WEST, "note", "New"));
+        String number = RelocationServiceFixture.submit(
+                engine, FOUNDER, releaseDriver.service(), Map.of("district", WEST, "note", "New"));
         assertThat(releaseDriver.executionState(number).version()).isEqualTo(2);
     }
 
@@ -139,11 +166,15 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
     void releaseCannotBeBackdated() {
         String draft = releaseDriver.createDraft();
         LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
-        assertRejected("enactment.effective-day", () -> releaseDriver.propose(draft, termsWithoutMigration(Optional.of(today))));
+        assertRejected(
+                "enactment.effective-day",
+                () -> releaseDriver.propose(draft, termsWithoutMigration(Optional.of(today))));
         assertRejected(
                 "enactment.cut-over-day",
                 () -> releaseDriver.propose(
-                        draft, new Terms(REASON, Optional.of(monday), MigrationPolicy.CUT_OVER, Optional.of(monday), Map.of())));
+                        draft,
+                        new Terms(
+                                REASON, Optional.of(monday), MigrationPolicy.CUT_OVER, Optional.of(monday), Map.of())));
         String id = releaseDriver.propose(draft, termsWithoutMigration(Optional.of(monday)));
 
         setClock(startOfDay(monday));
@@ -158,16 +189,21 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
     @Test
     void onePersonCanRevokeAnApprovalBeforeItsDate() {
         String draft = releaseDriver.createDraft();
-        releases.revoke(ANALYST, releaseDriver.release(draft, termsWithoutMigration(Optional.of(monday))), "The council has put it off");
+        releases.revoke(
+                ANALYST,
+                releaseDriver.release(draft, termsWithoutMigration(Optional.of(monday))),
+                "The council has put it off");
         String again = releaseDriver.release(draft, termsWithoutMigration(Optional.of(monday.plusDays(1))));
 
         setClock(startOfDay(monday));
-        assertThat(releaseDriver.executionState(releaseDriver.submit(WEST)).version()).isEqualTo(1);
+        assertThat(releaseDriver.executionState(releaseDriver.submit(WEST)).version())
+                .isEqualTo(1);
 
         setClock(startOfDay(monday.plusDays(1)));
         assertThatThrownBy(() -> releases.revoke(ANALYST, again, "The council has put it off"))
                 .hasMessageMatching("enactment.(date-come|decided)");
-        assertThat(releaseDriver.executionState(releaseDriver.submit(WEST)).version()).isEqualTo(2);
+        assertThat(releaseDriver.executionState(releaseDriver.submit(WEST)).version())
+                .isEqualTo(2);
     }
 
     @Test
@@ -183,7 +219,10 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
 
         assertThat(Stream.of(releaseDriver.submit(WEST), releaseDriver.submit(WEST)))
                 .allMatch(number -> releaseDriver.executionState(number).version() == 1);
-        assertThat(releaseDriver.findRecords("enactment-failed", id)).singleElement().asString().contains("enactment.foreign");
+        assertThat(releaseDriver.findRecords("enactment-failed", id))
+                .singleElement()
+                .asString()
+                .contains("enactment.foreign");
         assertThat(releaseDriver.drafts().get(ANALYST, draft).state()).isEqualTo(DraftService.State.OPEN);
         assertThat(releases.pending(ANALYST)).anyMatch(one -> one.id().equals(id) && one.state() == State.FAILED);
     }

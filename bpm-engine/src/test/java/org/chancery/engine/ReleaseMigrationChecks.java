@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.chancery.engine.ProcessAdminService.Mapping;
 import org.chancery.engine.ReleaseService.MigrationPolicy;
 import org.chancery.engine.ReleaseService.Terms;
-import org.chancery.engine.ProcessAdminService.Mapping;
 import org.junit.jupiter.api.Test;
 
 /** Tests the effect of a release on open cases. */
@@ -34,17 +34,21 @@ abstract class ReleaseMigrationChecks extends AbstractReleaseChecks {
                 .containsExactly(new Mapping(
                         "review", 2, Optional.empty(), List.of("examine"), Optional.of("operation.unmapped")));
         assertRejected("enactment.mapping", () -> releaseDriver.propose(draft, migrationTerms(Map.of())));
-        assertRejected("operation.unfit-mapping", () -> releaseDriver.propose(draft, migrationTerms(Map.of("review", "confirm"))));
+        assertRejected(
+                "operation.unfit-mapping",
+                () -> releaseDriver.propose(draft, migrationTerms(Map.of("review", "confirm"))));
 
         String id = releaseDriver.release(draft, migrationTerms(RENAMED));
-        fixture.awaitCondition("both are migrated", () -> releases.progress(ANALYST, id).done() == 2);
+        fixture.awaitCondition(
+                "both are migrated", () -> releases.progress(ANALYST, id).done() == 2);
 
         assertThat(releases.progress(ANALYST, id).batches()).hasSize(1);
         for (String number : open) {
             assertThat(releaseDriver.executionState(number))
                     .extracting(ProcessAdminService.ExecutionState::version, ProcessAdminService.ExecutionState::tokens)
                     .containsExactly(2, List.of("examine"));
-            CaseService.Step step = RelocationServiceFixture.steps(engine, number, "version-changed").getFirst();
+            CaseService.Step step = RelocationServiceFixture.steps(engine, number, "version-changed")
+                    .getFirst();
             assertThat(step.details()).containsEntry("enactment", id).containsKeys("proposer", "approver");
         }
     }
@@ -61,9 +65,12 @@ abstract class ReleaseMigrationChecks extends AbstractReleaseChecks {
         Terms terms = new Terms(REASON, Optional.empty(), MigrationPolicy.CUT_OVER, Optional.of(monday), Map.of());
         String id = releaseDriver.release(releaseDriver.createDraft("\"review\"", "\"examine\""), terms);
         Stream.of(further, ended, ended).forEach(number -> RelocationServiceFixture.decide(engine, number, "yes"));
-        assertThat(releaseDriver.executionState(releaseDriver.submit(WEST)).version()).isEqualTo(2);
+        assertThat(releaseDriver.executionState(releaseDriver.submit(WEST)).version())
+                .isEqualTo(2);
         assertThat(releaseDriver.executionState(further).version()).isEqualTo(1);
-        assertRejected("enactment.cut-over-pending", () -> releaseDriver.propose(releaseDriver.createDraft(), migrationTerms(Map.of())));
+        assertRejected(
+                "enactment.cut-over-pending",
+                () -> releaseDriver.propose(releaseDriver.createDraft(), migrationTerms(Map.of())));
 
         setClock(startOfDay(monday));
         fixture.awaitCondition("the batch is over", () -> {

@@ -21,10 +21,24 @@ class ReleaseMigrationTest {
         try (ProcessAdminFixture fixture = new ProcessAdminFixture(directory)) {
             String number = fixture.submitAndRunJobs();
             ReleaseWorkflowFixture releaseDriver = new ReleaseWorkflowFixture(fixture.engine, "letter");
-            String draft = releaseDriver.drafts().createFromVersion(ANALYST, new ModelRevisionRef.DeployedVersion("letter", 1), "Other words");
-            releaseDriver.drafts().save(ANALYST, releaseDriver.lastRevision(draft), Map.of("letter_en.properties", "title=Note"), Set.of());
+            String draft = releaseDriver
+                    .drafts()
+                    .createFromVersion(ANALYST, new ModelRevisionRef.DeployedVersion("letter", 1), "Other words");
+            releaseDriver
+                    .drafts()
+                    .save(
+                            ANALYST,
+                            releaseDriver.lastRevision(draft),
+                            Map.of("letter_en.properties", "title=Note"),
+                            Set.of());
             String id = releaseDriver.release(
-                    draft, new Terms(ReleaseWorkflowFixture.REASON, Optional.empty(), MigrationPolicy.MIGRATE, Optional.empty(), Map.of()));
+                    draft,
+                    new Terms(
+                            ReleaseWorkflowFixture.REASON,
+                            Optional.empty(),
+                            MigrationPolicy.MIGRATE,
+                            Optional.empty(),
+                            Map.of()));
             fixture.engine.close();
             fixture.start();
             ReleaseService releases = fixture.engine.workbench().releases();

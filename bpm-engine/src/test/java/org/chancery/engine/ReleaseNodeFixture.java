@@ -29,7 +29,9 @@ final class ReleaseNodeFixture implements AutoCloseable {
     ReleaseNodeFixture(Path directory) {
         ledger.sides(sides);
         engine = ShardedEngine.start(
-                ReleaseWorkflowFixture.config("engine-1", directory, clock, ReleaseWorkflowFixture.files("permit")), ledger, new InMemorySubjectKeyStore());
+                ReleaseWorkflowFixture.config("engine-1", directory, clock, ReleaseWorkflowFixture.files("permit")),
+                ledger,
+                new InMemorySubjectKeyStore());
         engine.shards().add(ADMIN, "east", Set.of(EAST));
         RelocationServiceFixture.RETRY.call(() -> engine.shards().engine("east"));
     }

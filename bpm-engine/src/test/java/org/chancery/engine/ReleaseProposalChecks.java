@@ -2,8 +2,8 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.chancery.engine.ReleaseWorkflowFixture.IMMEDIATELY;
 import static org.chancery.engine.ReleaseWorkflowFixture.COLLEAGUE;
+import static org.chancery.engine.ReleaseWorkflowFixture.IMMEDIATELY;
 import static org.chancery.engine.ReleaseWorkflowFixture.REASON;
 import static org.chancery.engine.ReleaseWorkflowFixture.assertRejected;
 import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
@@ -63,8 +63,8 @@ abstract class ReleaseProposalChecks extends AbstractReleaseChecks {
 
         assertRejected("enactment.base-replaced", () -> releaseDriver.propose(rival, IMMEDIATELY));
         String taking = releaseDriver.createDraft();
-        Map<String, String> other =
-                Map.of("other.bpmn", ReleaseWorkflowFixture.files("permit").texts().get("permit.bpmn"));
+        Map<String, String> other = Map.of(
+                "other.bpmn", ReleaseWorkflowFixture.files("permit").texts().get("permit.bpmn"));
         releaseDriver.drafts().save(ANALYST, releaseDriver.lastRevision(taking), other, Set.of());
         assertRejected("enactment.foreign", () -> releaseDriver.propose(taking, IMMEDIATELY));
     }
@@ -73,10 +73,12 @@ abstract class ReleaseProposalChecks extends AbstractReleaseChecks {
     @ParameterizedTest
     @ValueSource(strings = {"isExecutable=\"", "<process id=\""})
     void paddedIdCannotReplaceAnotherServicesProcess(String attribute) {
-        ReleaseWorkflowFixture other = new ReleaseWorkflowFixture(engine, releaseDriver.service() + "other").releaseFirstVersion();
+        ReleaseWorkflowFixture other =
+                new ReleaseWorkflowFixture(engine, releaseDriver.service() + "other").releaseFirstVersion();
         String diagram = ReleaseWorkflowFixture.files(other.service()).texts().get("permit.bpmn");
         String draft = releaseDriver.createDraft();
-        releaseDriver.drafts()
+        releaseDriver
+                .drafts()
                 .save(
                         ANALYST,
                         releaseDriver.lastRevision(draft),
@@ -92,18 +94,26 @@ abstract class ReleaseProposalChecks extends AbstractReleaseChecks {
     @Test
     void leaderRechecksAllVerifiableEvidence() {
         String broken = releaseDriver.createDraft("targetRef=\"done\"", "targetRef=\"nowhere\"");
-        assertRejected("enactment.errors", () -> releases.propose(ANALYST, IMMEDIATELY, unverifiedEvidence(broken, Map.of())));
+        assertRejected(
+                "enactment.errors", () -> releases.propose(ANALYST, IMMEDIATELY, unverifiedEvidence(broken, Map.of())));
 
         String draft = releaseDriver.createDraft();
         Evidence other = unverifiedEvidence(broken, Map.of());
-        Evidence swapped = new Evidence(releaseDriver.lastRevision(draft), other.files(), 0, 0, Map.of(), Map.of(), Optional.empty());
+        Evidence swapped = new Evidence(
+                releaseDriver.lastRevision(draft), other.files(), 0, 0, Map.of(), Map.of(), Optional.empty());
         assertRejected("enactment.other-files", () -> releases.propose(ANALYST, IMMEDIATELY, swapped));
 
-        releaseDriver.drafts().save(ANALYST, releaseDriver.lastRevision(draft), Map.of("a.scenario", "whatever"), Set.of());
+        releaseDriver
+                .drafts()
+                .save(ANALYST, releaseDriver.lastRevision(draft), Map.of("a.scenario", "whatever"), Set.of());
         for (Map<String, Boolean> results : List.of(Map.of("a.scenario", false), Map.<String, Boolean>of())) {
-            assertRejected("enactment.scenarios", () -> releases.propose(ANALYST, IMMEDIATELY, unverifiedEvidence(draft, results)));
+            assertRejected(
+                    "enactment.scenarios",
+                    () -> releases.propose(ANALYST, IMMEDIATELY, unverifiedEvidence(draft, results)));
         }
-        assertRejected("enactment.unchanged", () -> releaseDriver.propose(releaseDriver.createDraft("nothing", "so"), IMMEDIATELY));
+        assertRejected(
+                "enactment.unchanged",
+                () -> releaseDriver.propose(releaseDriver.createDraft("nothing", "so"), IMMEDIATELY));
     }
 
     @Test
@@ -125,13 +135,18 @@ abstract class ReleaseProposalChecks extends AbstractReleaseChecks {
     }
 
     private Evidence unverifiedEvidence(String draft, Map<String, Boolean> scenarios) {
-        String files = releaseDriver.drafts().files(ANALYST, releaseDriver.lastRevision(draft)).hash();
+        String files = releaseDriver
+                .drafts()
+                .files(ANALYST, releaseDriver.lastRevision(draft))
+                .hash();
         return new Evidence(releaseDriver.lastRevision(draft), files, 0, 0, Map.of(), scenarios, Optional.empty());
     }
 
     @Test
     void reasonMayCiteLawsButNoTelephoneNumber() {
-        Terms withPhoneNumber = new Terms("As 2026/1380 0138000 asks", Optional.empty(), MigrationPolicy.KEEP, Optional.empty(), Map.of());
-        assertRejected("deviation.ground-number", () -> releaseDriver.propose(releaseDriver.createDraft(), withPhoneNumber));
+        Terms withPhoneNumber = new Terms(
+                "As 2026/1380 0138000 asks", Optional.empty(), MigrationPolicy.KEEP, Optional.empty(), Map.of());
+        assertRejected(
+                "deviation.ground-number", () -> releaseDriver.propose(releaseDriver.createDraft(), withPhoneNumber));
     }
 }

@@ -2,8 +2,8 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.ReleaseWorkflowFixture.IMMEDIATELY;
 import static org.chancery.engine.ReleaseWorkflowFixture.COLLEAGUE;
+import static org.chancery.engine.ReleaseWorkflowFixture.IMMEDIATELY;
 import static org.chancery.engine.ReleaseWorkflowFixture.REASON;
 import static org.chancery.engine.ReleaseWorkflowFixture.termsWithoutMigration;
 import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
@@ -19,13 +19,13 @@ import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.ReleaseService.DeniedAttempt;
+import org.chancery.engine.ReleaseService.EntryPoint;
 import org.chancery.engine.ReleaseService.MigrationPolicy;
 import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.ReleaseService.Terms;
-import org.chancery.engine.ReleaseService.EntryPoint;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -77,14 +77,17 @@ class ReleaseRestartTest {
         releaseDriver = null;
         clock.advance(Duration.ofDays(3));
         start(bundledFiles("Third"));
-        LicenceNodeFixture.awaitCondition("the date has passed while the node stood", () -> releaseDriver.version() == 3);
+        LicenceNodeFixture.awaitCondition(
+                "the date has passed while the node stood", () -> releaseDriver.version() == 3);
         start(bundledFiles("Third"));
 
         assertThat(releaseDriver.version()).isEqualTo(3);
         assertThat(releaseDriver.findRecords("enactment-in-force", id)).hasSize(1);
         assertThat(releaseDriver.releases().skippedBundles(ANALYST))
                 .containsExactly(new ReleaseService.BundledService("permit", bundledFiles("Third")));
-        assertThat(releaseDriver.releases().deniedAttempts(AUDITOR)).extracting(DeniedAttempt::entryPoint).containsExactly(EntryPoint.FILE);
+        assertThat(releaseDriver.releases().deniedAttempts(AUDITOR))
+                .extracting(DeniedAttempt::entryPoint)
+                .containsExactly(EntryPoint.FILE);
 
         start(bundledFiles("Second"));
         assertThat(releaseDriver.version()).isEqualTo(3);
@@ -106,7 +109,8 @@ class ReleaseRestartTest {
         }
         assertThat(releaseDriver.engine().audit(AUDITOR).differences()).isNotEmpty();
 
-        assertThat(releaseDriver.executionState(releaseDriver.submit("65")).version()).isEqualTo(1);
+        assertThat(releaseDriver.executionState(releaseDriver.submit("65")).version())
+                .isEqualTo(1);
         assertThat(releaseDriver.findRecords("enactment-in-force", id)).isEmpty();
         assertThat(releaseDriver.latestRelease(draft).state()).isEqualTo(State.FAILED);
     }
@@ -120,13 +124,16 @@ class ReleaseRestartTest {
                 Statement statement = connection.createStatement()) {
             statement.execute("update CH_ENACTMENT set MIGRATE_AT_ = 1");
         }
-        String later =
-                releaseDriver.release(releaseDriver.createDraft(), new Terms(REASON, Optional.empty(), MigrationPolicy.MIGRATE, Optional.empty(), Map.of()));
+        String later = releaseDriver.release(
+                releaseDriver.createDraft(),
+                new Terms(REASON, Optional.empty(), MigrationPolicy.MIGRATE, Optional.empty(), Map.of()));
 
         ledger.nextTerm(); // a new leader runs its background tasks immediately
         LicenceNodeFixture.awaitCondition(
                 "a round has seen both",
-                () -> !releaseDriver.findRecords("enactment-rule-applied", later).isEmpty());
+                () -> !releaseDriver
+                        .findRecords("enactment-rule-applied", later)
+                        .isEmpty());
         LicenceNodeFixture.await(releaseDriver.engine(), EngineAvailability.OPEN);
 
         assertThat(releaseDriver.releases().progress(AUDITOR, forged).total()).isZero();
@@ -138,23 +145,29 @@ class ReleaseRestartTest {
         start(FIRST);
         String draft = releaseDriver.createDraft("\"review\"", "\"examine\"");
         String id = releaseDriver.propose(draft, IMMEDIATELY);
-        String model = ModelFiles.hash(
-                releaseDriver.drafts().files(ANALYST, releaseDriver.lastRevision(draft)).texts().get("permit.bpmn"));
+        String model = ModelFiles.hash(releaseDriver
+                .drafts()
+                .files(ANALYST, releaseDriver.lastRevision(draft))
+                .texts()
+                .get("permit.bpmn"));
 
         ledger.beforeCommit(entry -> {
             throw new LedgerException.NoQuorum("none");
         });
-        assertThatThrownBy(() -> releaseDriver.releases().approve(COLLEAGUE, id)).isInstanceOf(EngineException.NoQuorum.class);
+        assertThatThrownBy(() -> releaseDriver.releases().approve(COLLEAGUE, id))
+                .isInstanceOf(EngineException.NoQuorum.class);
         ledger.beforeCommit(entry -> {});
         LicenceNodeFixture.await(releaseDriver.engine(), EngineAvailability.OPEN);
 
         assertThat(releaseDriver.latestRelease(draft).state()).isEqualTo(State.PROPOSED);
         assertThat(releaseDriver.engine().models().findPublicByHash(model)).isEmpty();
-        assertThat(releaseDriver.executionState(releaseDriver.submit("65")).tokens()).containsExactly("review");
+        assertThat(releaseDriver.executionState(releaseDriver.submit("65")).tokens())
+                .containsExactly("review");
         releaseDriver.releases().approve(COLLEAGUE, id);
         assertThat(releaseDriver.version()).isEqualTo(2);
         assertThat(releaseDriver.engine().models().findPublicByHash(model)).isPresent();
-        assertThat(releaseDriver.executionState(releaseDriver.submit("65")).tokens()).containsExactly("examine");
+        assertThat(releaseDriver.executionState(releaseDriver.submit("65")).tokens())
+                .containsExactly("examine");
         LicenceNodeFixture.assertMatchesLedger(releaseDriver.engine());
     }
 }

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.MigrationPolicy;
+import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.Terms;
 import org.chancery.engine.fixtures.DatabaseFixture;
 
@@ -97,7 +97,8 @@ record ReleaseWorkflowFixture(Engine engine, String service) {
 
     /** Creates a draft of the active version, with one text replaced in its BPMN. */
     String createDraft(String old, String replacement) {
-        String draft = drafts().createFromVersion(ANALYST, new ModelRevisionRef.DeployedVersion(service, version()), "A change");
+        String draft = drafts().createFromVersion(
+                        ANALYST, new ModelRevisionRef.DeployedVersion(service, version()), "A change");
         edit(ANALYST, draft, old, replacement);
         return draft;
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.chancery.engine.cases.UngatedEngineFixture;
-import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.operaton.bpm.engine.HistoryService;
 
 /**
@@ -75,9 +75,10 @@ final class RelocationServiceFixture {
 
     /** @param welcome the handler that an arrival case runs for each message */
     static EngineConfig config(String node, Path directory, ServiceTaskHandler welcome) {
-        ServiceBundle bundle =
-                new ServiceBundle("moving", files(BPMN), Map.of("register", RelocationServiceFixture::register, "welcome", welcome));
-        return new EngineConfig(node, DatabaseFixture.in(directory), Clock.systemUTC(), List.of(bundle), Map.of(), false);
+        ServiceBundle bundle = new ServiceBundle(
+                "moving", files(BPMN), Map.of("register", RelocationServiceFixture::register, "welcome", welcome));
+        return new EngineConfig(
+                node, DatabaseFixture.in(directory), Clock.systemUTC(), List.of(bundle), Map.of(), false);
     }
 
     private static void register(ServiceTaskHandler.Context context) {

@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.chancery.engine.InboxService.Condition;
 import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.SavedFilter;
+import org.chancery.engine.InboxService.Scope;
 import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.InboxService.Urgency;
-import org.chancery.engine.InboxService.Scope;
 import org.chancery.engine.persistence.Jdbc;
 import org.junit.jupiter.api.Test;
 
@@ -50,12 +50,14 @@ abstract class SavedFilterChecks extends AbstractInboxChecks {
 
         assertRejected(() -> inboxes().saveFilter(AMR_LI, "x", "tax", ALL, sort), "task.filter-group");
         assertRejected(() -> inboxes().saveFilter(AMR_LI, " ", "", ALL, sort), "task.filter-name");
-        assertRejected(() -> inboxes().saveFilter(AMR_LI, "x", "", ALL.withSearch(CITIZEN), sort), "task.filter-search");
+        assertRejected(
+                () -> inboxes().saveFilter(AMR_LI, "x", "", ALL.withSearch(CITIZEN), sort), "task.filter-search");
         assertRejected(() -> inboxes().saveFilter(FOUNDER, "x", "", ALL, sort), "task.inbox-staff");
         assertRejected(() -> inboxes().deleteFilter(AMR_WANG, shared.id()), "task.filter-owner");
         assertRejected(
                 () -> inboxes()
-                        .deleteFilter(CHIEF, inboxes().savedFilters(AMR_LI).getFirst().id()),
+                        .deleteFilter(
+                                CHIEF, inboxes().savedFilters(AMR_LI).getFirst().id()),
                 "not-found");
         inboxes().deleteFilter(CHIEF, shared.id());
         assertThat(inboxes().savedFilters(AMR_LI)).map(SavedFilter::name).containsExactly("secret");

@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.chancery.engine.InboxService.Filter;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.Jdbc;
 import org.junit.jupiter.api.Test;
 
 /** Tests task and case search, including visibility. */
@@ -120,7 +118,8 @@ abstract class SearchChecks extends AbstractInboxChecks {
 
         ErasureService erasures = engine().erasures();
         erasures.confirm(
-                SECOND_OFFICER, erasures.request(OFFICER, erased, citizen(erased), ErasureService.LegalBasis.COURT_ORDER, true));
+                SECOND_OFFICER,
+                erasures.request(OFFICER, erased, citizen(erased), ErasureService.LegalBasis.COURT_ORDER, true));
         assertThat(titles(AMR_LI, search)).containsExactly("keyless", "kept");
 
         // A key is destroyed before its erasure is recorded.

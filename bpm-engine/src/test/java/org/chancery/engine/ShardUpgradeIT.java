@@ -24,9 +24,12 @@ class ShardUpgradeIT {
     @Test
     void furtherShardFollowsTheVersionOfTheMainOne() throws Exception {
         Path directory = temp.resolve("engine-1");
-        LedgerNodeConfig config = new LedgerNodeConfig("chancery.test/main", temp, List.of(0, 0, 0), Duration.ofSeconds(20), 0);
+        LedgerNodeConfig config =
+                new LedgerNodeConfig("chancery.test/main", temp, List.of(0, 0, 0), Duration.ofSeconds(20), 0);
         try (LedgerNode ledgerNode = LedgerNode.start(config);
-                VersionedNode node = new LoadedVersionNodeFixture(directory, "", ledgerNode.ledger(), ledgerNode.subjectKeys()).start()) {
+                VersionedNode node = new LoadedVersionNodeFixture(
+                                directory, "", ledgerNode.ledger(), ledgerNode.subjectKeys())
+                        .start()) {
             node.addShard("east");
             awaitCondition("the shard runs", () -> node.activeVersionsByShard().size() == 2);
         }
@@ -35,7 +38,8 @@ class ShardUpgradeIT {
                 VersionedNode node = next.createNode(directory, "", ledgerNode.ledger(), ledgerNode.subjectKeys())
                         .start()) {
             List<Integer> both = List.of(NextVersionClassLoader.VERSION, NextVersionClassLoader.VERSION);
-            awaitCondition("both have gone over", () -> node.activeVersionsByShard().equals(both));
+            awaitCondition(
+                    "both have gone over", () -> node.activeVersionsByShard().equals(both));
             Ledger east = ledgerNode.ledger().sideLedgers().ledger("east").orElseThrow();
             assertThat(east.leaves(0, east.head().size()))
                     .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))

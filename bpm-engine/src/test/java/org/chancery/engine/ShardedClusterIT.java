@@ -23,9 +23,11 @@ class ShardedClusterIT extends ThreeNodeFixture {
     @Override
     void start(int node) {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
-        EngineConfig config = RelocationServiceFixture.config("engine-" + node, directory(node).resolve("engine"), context -> {})
+        EngineConfig config = RelocationServiceFixture.config(
+                        "engine-" + node, directory(node).resolve("engine"), context -> {})
                 .withTimers(TestTimers.FAST);
-        nodes.put(node, new Node(ledgerNode, ShardedEngine.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys())));
+        nodes.put(
+                node, new Node(ledgerNode, ShardedEngine.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys())));
     }
 
     private ShardedEngine engine(int node) {
@@ -46,11 +48,15 @@ class ShardedClusterIT extends ThreeNodeFixture {
         String rival = RelocationServiceFixture.submit(entryNode, FOUNDER, "leave", form("oak", "31", ""));
         decide(entryNode, sender, "granted");
 
-        LicenceNodeFixture.await(RelocationServiceFixture.RETRY.call(() -> engine(dying).shards().engine(EAST)), EngineAvailability.OPEN);
+        LicenceNodeFixture.await(
+                RelocationServiceFixture.RETRY.call(() -> engine(dying).shards().engine(EAST)),
+                EngineAvailability.OPEN);
         nodes.remove(dying).crash();
         decide(entryNode, recipient, "granted");
         decide(entryNode, rival, "granted");
-        await("the delivery", () -> !steps(entryNode, sender, "message-delivered").isEmpty());
+        await(
+                "the delivery",
+                () -> !steps(entryNode, sender, "message-delivered").isEmpty());
         start(dying);
 
         ShardedEngine back = engine(dying);
@@ -60,12 +66,15 @@ class ShardedClusterIT extends ThreeNodeFixture {
                 .containsExactly(true, false);
         assertThat(Stream.of(sender, rival).map(number -> variable(back, number, "serial")))
                 .containsExactly(1L, 2L);
-        await("the seal", () -> entryNode.certifications().get(AUDITOR, sender).state() == CaseCertificationService.State.SEALED);
+        await(
+                "the seal",
+                () -> entryNode.certifications().get(AUDITOR, sender).state() == CaseCertificationService.State.SEALED);
         for (int node : nodes.keySet()) {
             engine(node)
                     .shards()
                     .all()
-                    .forEach(shard -> LicenceNodeFixture.assertMatchesLedger(shard.engine().orElseThrow()));
+                    .forEach(shard -> LicenceNodeFixture.assertMatchesLedger(
+                            shard.engine().orElseThrow()));
         }
     }
 }

@@ -75,9 +75,13 @@ class ShardedEngineTest {
         assertThat(engine.cases().list(AUDITOR, "pine", 1, 1))
                 .map(CaseService.Summary::number)
                 .containsExactly(submitted.get(1));
-        assertThat(engine.tasks().inbox(AMR_LI)).map(UserTaskService.Task::caseNumber).containsSubsequence(submitted);
+        assertThat(engine.tasks().inbox(AMR_LI))
+                .map(UserTaskService.Task::caseNumber)
+                .containsSubsequence(submitted);
         assertThat(engine.models()
-                        .diagram(engine.cases().view(FOUNDER, submitted.getFirst()).definitionId()))
+                        .diagram(engine.cases()
+                                .view(FOUNDER, submitted.getFirst())
+                                .definitionId()))
                 .contains("leftMessage");
         assertThat(engine.cases().list(OTHER_APPLICANT, "", 0, 10)).isEmpty();
         assertRejected(() -> engine.cases().view(OTHER_APPLICANT, submitted.getFirst()), "not-found");
@@ -86,17 +90,21 @@ class ShardedEngineTest {
 
     @Test
     void inboxIsOneListOverAllShards() {
-        List<String> submitted = List.of(submit("larch 1", "3101"), submit("larch 2", "6501"), submit("larch 3", "3102"));
+        List<String> submitted =
+                List.of(submit("larch 1", "3101"), submit("larch 2", "6501"), submit("larch 3", "3102"));
         InboxService inboxes = engine.backOffice().inboxes();
-        InboxService.Filter larch = InboxService.Filter.of(InboxService.Scope.UNASSIGNED).withSearch("larch");
+        InboxService.Filter larch =
+                InboxService.Filter.of(InboxService.Scope.UNASSIGNED).withSearch("larch");
 
-        InboxService.Page page = inboxes.page(AMR_LI, larch, new InboxService.Sort(InboxService.Sort.By.TITLE, "", true), 1, 5);
+        InboxService.Page page =
+                inboxes.page(AMR_LI, larch, new InboxService.Sort(InboxService.Sort.By.TITLE, "", true), 1, 5);
         assertThat(page.total()).isEqualTo(3);
         assertThat(page.rows()).map(row -> row.task().caseNumber()).containsExactly(submitted.get(1), submitted.get(0));
         assertThat(inboxes.claimNext(AMR_LI, larch, ""))
                 .map(next -> next.row().task().caseNumber())
                 .hasValue(submitted.getFirst());
-        assertThat(inboxes.counts(AMR_LI, List.of(larch, larch.withJurisdiction("31")))).containsExactly(2, 1);
+        assertThat(inboxes.counts(AMR_LI, List.of(larch, larch.withJurisdiction("31"))))
+                .containsExactly(2, 1);
     }
 
     @Test
@@ -126,12 +134,14 @@ class ShardedEngineTest {
 
     @Test
     void backtestTriesTheNewestCasesOfAllShards() throws InterruptedException {
-        List<String> submitted = List.of(submit("birch 1", "3101"), submit("birch 2", "6501"), submit("birch 3", "3102"));
+        List<String> submitted =
+                List.of(submit("birch 1", "3101"), submit("birch 2", "6501"), submit("birch 3", "3102"));
         BacktestService backtests = engine.workbench().backtests();
         ModelFiles files = engine.workbench().drafts().files(AUDITOR, new ModelRevisionRef.DeployedVersion("leave", 1));
 
         String run = backtests.start(AUDITOR, new BacktestService.Request("leave", files, Instant.EPOCH, 3, true));
-        LicenceNodeFixture.awaitCondition("it is over", () -> backtests.get(AUDITOR, run).state() != BacktestService.State.RUNNING);
+        LicenceNodeFixture.awaitCondition(
+                "it is over", () -> backtests.get(AUDITOR, run).state() != BacktestService.State.RUNNING);
 
         assertThat(backtests.cases(AUDITOR, run))
                 .allMatch(one -> one.uncertainty().orElseThrow().reason() == BacktestService.Reason.OPEN)
@@ -141,7 +151,8 @@ class ShardedEngineTest {
 
     @Test
     void shardRejectsAnotherShardsWork() {
-        assertRejected(() -> node.shard(EAST).cases().start(FOUNDER, "leave", form("a", "65", ""), "a"), "case.other-shard");
+        assertRejected(
+                () -> node.shard(EAST).cases().start(FOUNDER, "leave", form("a", "65", ""), "a"), "case.other-shard");
         assertRejected(
                 () -> node.shard(ShardRegistry.MAIN).cases().start(FOUNDER, "leave", form("a", "31", ""), "a"),
                 "case.other-shard");
@@ -159,12 +170,16 @@ class ShardedEngineTest {
         assertRejected(() -> shards.add(ADMIN, "north", Set.of("3101")), "shards.overlap");
         shards.add(ADMIN, EAST, Set.of("31"));
 
-        assertThat(shards.all()).map(ShardRegistry.Shard::name).containsOnlyOnce(EAST).doesNotContain("north");
+        assertThat(shards.all())
+                .map(ShardRegistry.Shard::name)
+                .containsOnlyOnce(EAST)
+                .doesNotContain("north");
     }
 
     @Test
     void submissionDuringAJurisdictionMoveOpensOneCase() throws Exception {
-        Supplier<String> submission = () -> engine.cases().start(FOUNDER, "leave", form("willow", "5101", ""), "willow");
+        Supplier<String> submission =
+                () -> engine.cases().start(FOUNDER, "leave", form("willow", "5101", ""), "willow");
         Thread founder = Thread.currentThread();
         FutureTask<Void> adding = new FutureTask<>(() -> engine.shards().add(ADMIN, "west", Set.of("51")), null);
         AtomicBoolean overtaken = new AtomicBoolean();
@@ -186,14 +201,15 @@ class ShardedEngineTest {
                 .isFalse();
         assertThat(RelocationServiceFixture.RETRY.call(submission)).isEqualTo(first);
         assertThat(submit("willow 2", "5101")).endsWith("-WEST");
-        assertRejected(() -> engine.cases().start(FOUNDER, "leave", form("willow", "3101", ""), "willow"), "case.key-used");
+        assertRejected(
+                () -> engine.cases().start(FOUNDER, "leave", form("willow", "3101", ""), "willow"), "case.key-used");
     }
 
     /** Calls each shard directly, like two nodes that have not yet seen each other's application. */
     @Test
     void applicationsWithOneKeyInTwoShardsAreEachDeduplicated() {
-        BiFunction<Engine, String, String> submission = (target, district) ->
-                RelocationServiceFixture.RETRY.call(() -> target.cases().start(FOUNDER, "leave", form("alder", district, ""), "alder"));
+        BiFunction<Engine, String, String> submission = (target, district) -> RelocationServiceFixture.RETRY.call(
+                () -> target.cases().start(FOUNDER, "leave", form("alder", district, ""), "alder"));
         String here = submission.apply(node.shard(ShardRegistry.MAIN), "65");
         String there = submission.apply(node.shard(EAST), "31");
 
@@ -205,7 +221,8 @@ class ShardedEngineTest {
 
     @Test
     void deploymentIsActiveInEveryShard() {
-        Map<String, byte[]> changed = RelocationServiceFixture.files(RelocationServiceFixture.BPMN.replace("\"Leave\"", "\"Leave for good\""));
+        Map<String, byte[]> changed = RelocationServiceFixture.files(
+                RelocationServiceFixture.BPMN.replace("\"Leave\"", "\"Leave for good\""));
         assertRejected(() -> node.shard(EAST).models().deploy(ANALYST, "moving", changed), "shards.deploy-in-main");
         engine.models().deploy(ANALYST, "moving", changed);
 
@@ -232,7 +249,11 @@ class ShardedEngineTest {
     })
     void modelThatWouldRouteOrSendWronglyIsRejected(String right, String wrong, String finding) {
         assertRejected(
-                () -> engine.models().deploy(ANALYST, "moving", RelocationServiceFixture.files(RelocationServiceFixture.BPMN.replace(right, wrong))),
+                () -> engine.models()
+                        .deploy(
+                                ANALYST,
+                                "moving",
+                                RelocationServiceFixture.files(RelocationServiceFixture.BPMN.replace(right, wrong))),
                 finding);
     }
 
@@ -289,8 +310,8 @@ class ShardedEngineTest {
         assertThat(erasures.affectedDocuments(OFFICER, here, person.personId()))
                 .map(ErasureService.AffectedDocument::caseNumber)
                 .containsExactly(here, there);
-        Supplier<String> request =
-                () -> erasures.request(person, here, person.personId(), ErasureService.LegalBasis.PERSON_REQUEST, false);
+        Supplier<String> request = () ->
+                erasures.request(person, here, person.personId(), ErasureService.LegalBasis.PERSON_REQUEST, false);
         decide(engine, here, "granted");
         assertThat(erasures.holds(person, here, person.personId()))
                 .map(ErasureService.Hold::caseNumber)
@@ -305,9 +326,11 @@ class ShardedEngineTest {
         assertThat(citizen(person, here)).isEmpty();
         assertThat(citizen(person, there)).as("of the case that still runs").contains(RelocationServiceFixture.CITIZEN);
         assertRejected(() -> documentService.content(person, here, documents.get(here)), "paper.not-shown");
-        assertThat(documentService.content(person, there, documents.get(there)).bytes()).isEqualTo(lease);
+        assertThat(documentService.content(person, there, documents.get(there)).bytes())
+                .isEqualTo(lease);
         assertThat(engine.isErased(person.personId())).isFalse();
-        assertRejected(() -> RelocationServiceFixture.submit(engine, person, "leave", form("box", "31", "")), "person.erased");
+        assertRejected(
+                () -> RelocationServiceFixture.submit(engine, person, "leave", form("box", "31", "")), "person.erased");
 
         decide(engine, there, "granted");
         erasures.confirm(OFFICER, waiting);
@@ -321,7 +344,8 @@ class ShardedEngineTest {
         Actor person = new Actor("p-restless", "public", Set.of(Actor.Role.APPLICANT), Set.of());
         String here = RelocationServiceFixture.submit(engine, person, "leave", form("lime", "65", ""));
         decide(engine, here, "granted");
-        String id = engine.erasures().request(person, here, person.personId(), ErasureService.LegalBasis.PERSON_REQUEST, false);
+        String id = engine.erasures()
+                .request(person, here, person.personId(), ErasureService.LegalBasis.PERSON_REQUEST, false);
         String there = RelocationServiceFixture.submit(engine, person, "leave", form("plum", "31", ""));
 
         assertRejected(() -> engine.erasures().confirm(OFFICER, id), "erasure.other-shards {cases=" + there);

@@ -41,7 +41,8 @@ final class ShardedNodeFixture implements AutoCloseable {
     void start() {
         Path freshDirectory = directory.resolve(UUID.randomUUID().toString());
         engine = ShardedEngine.start(
-                RelocationServiceFixture.config("engine-1", freshDirectory, context -> welcome.run(context)).withTimers(TestTimers.FAST),
+                RelocationServiceFixture.config("engine-1", freshDirectory, context -> welcome.run(context))
+                        .withTimers(TestTimers.FAST),
                 main,
                 keys);
     }
@@ -66,8 +67,8 @@ final class ShardedNodeFixture implements AutoCloseable {
             LicenceNodeFixture.assertMatchesLedger(shard(shard.name()));
             assertThat(EngineNode.checkConformance(ledger(shard.name()), Locale.ENGLISH, Clock.systemUTC())
                             .findings())
-                    .filteredOn(
-                            finding -> finding.kind() != ConformanceReport.Kind.OMISSION) // these models have no legal clock
+                    .filteredOn(finding ->
+                            finding.kind() != ConformanceReport.Kind.OMISSION) // these models have no legal clock
                     .isEmpty();
         }
     }

@@ -14,15 +14,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Disclosure;
 import org.chancery.ledger.Receipt;
-import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -153,7 +153,10 @@ class SharedRecordTest {
             assertThat(receipt.text()).doesNotContain("1111", "1112", "2222", "2223", "4444");
         }
         assertThat(disclosedValues(values(engine.cases()
-                        .receipt(FOUNDER, founderCase, leaves(FOUNDER, founderCase).getFirst()))))
+                        .receipt(
+                                FOUNDER,
+                                founderCase,
+                                leaves(FOUNDER, founderCase).getFirst()))))
                 .as("what a record of the case alone commits to is shown")
                 .anyMatch(value -> value.endsWith(":1111"));
     }

@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.conformance.CheckerFinding;
+import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
-import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.TreeHead;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,7 +105,8 @@ class SideLedgerAdminServiceTest {
 
     @Test
     void witnessesFindAnInconsistentAnchor() {
-        assertThat(findingCodes(ONE, TWO, new SideLedgerAnchor(LOG, TWO.head(), List.of()))).isEmpty();
+        assertThat(findingCodes(ONE, TWO, new SideLedgerAnchor(LOG, TWO.head(), List.of())))
+                .isEmpty();
         assertThat(findingCodes(TWO)).containsExactly("anchor-broken");
         assertThat(findingCodes(ONE, new SideLedgerAnchor(LOG, new TreeHead(2, SECOND), TWO.proof())))
                 .containsExactly("anchor-broken");

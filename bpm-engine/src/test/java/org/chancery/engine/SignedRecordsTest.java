@@ -32,7 +32,8 @@ class SignedRecordsTest {
     @Test
     void everyRecordIsSignedAndTheStateIsRebuiltFromThem() throws Exception {
         LicenceNodeFixture node = new LicenceNodeFixture(directory);
-        NodeSigningKey key = NodeSigningKey.fromFile(Files.createDirectories(directory.resolve("own")), "engine-1", NodeSigningKey.Algorithm.SM2);
+        NodeSigningKey key = NodeSigningKey.fromFile(
+                Files.createDirectories(directory.resolve("own")), "engine-1", NodeSigningKey.Algorithm.SM2);
         for (int starts = 0; starts < 2; starts++) {
             try (Engine engine = node.start(key)) {
                 LicenceNodeFixture.submit(engine, "application " + starts);

@@ -28,12 +28,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.chancery.engine.cases.LicenceBundles;
-import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.fixtures.DatabaseFixture;
-import org.chancery.ledger.DiskSpace;
-import org.chancery.ledger.ClusterMessaging;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.ledger.CertificationStatus;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.DiskSpace;
+import org.chancery.ledger.LedgerNode;
 import org.chancery.testkit.KeepInFastTier;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -52,7 +52,8 @@ class StandbyIT extends ThreeNodeFixture {
     @Override
     void start(int node) {
         AtomicLong left = free.computeIfAbsent(node, number -> new AtomicLong(2 * MIN_FREE_BYTES));
-        LedgerNode ledgerNode = LedgerNode.start(config(node).withDiskSpace(DiskSpace.measuredBy(left::get, MIN_FREE_BYTES)));
+        LedgerNode ledgerNode =
+                LedgerNode.start(config(node).withDiskSpace(DiskSpace.measuredBy(left::get, MIN_FREE_BYTES)));
         Engine engine = EngineNode.start(
                 new EngineConfig(
                                 "engine-" + node,
@@ -90,8 +91,9 @@ class StandbyIT extends ThreeNodeFixture {
         HouseholdService first = here.city().households();
         HouseholdService second = there.city().households();
         assertThat(first.findKey(CityServices.TWIN, device, 1)).isEmpty();
-        byte[] key =
-                leading.currentKeys(CityServices.TWIN, Set.of(device)).get(device).secret();
+        byte[] key = leading.currentKeys(CityServices.TWIN, Set.of(device))
+                .get(device)
+                .secret();
         assertThat(second.findKey(CityServices.TWIN, device, 1))
                 .as("a standby has a key that was made just now")
                 .hasValue(key);
@@ -111,7 +113,9 @@ class StandbyIT extends ThreeNodeFixture {
         assertThat(List.of(leading, first, second))
                 .allSatisfy(node ->
                         assertThat(node.findKey(CityServices.TWIN, device, 1)).isEmpty());
-        assertThat(leading.currentKeys(CityServices.TWIN, Set.of(device)).get(device).tenancy())
+        assertThat(leading.currentKeys(CityServices.TWIN, Set.of(device))
+                        .get(device)
+                        .tenancy())
                 .isEqualTo(2);
         assertThat(second.certificate(OFFICER, id).text()).contains("tenancy-erased", device);
     }
@@ -124,7 +128,8 @@ class StandbyIT extends ThreeNodeFixture {
         Engine there = standbys.getLast();
 
         String number = here.cases().start(FOUNDER, "licence", LicenceBundles.application(), "a");
-        ModelFiles licence = here.workbench().drafts().files(ANALYST, new ModelRevisionRef.DeployedVersion("licence", 1));
+        ModelFiles licence =
+                here.workbench().drafts().files(ANALYST, new ModelRevisionRef.DeployedVersion("licence", 1));
         assertThat(here.workbench().checks().check(ANALYST, licence))
                 .isEqualTo(nodes.get(leader()).engine().workbench().checks().check(ANALYST, licence));
         assertThat(here.cases().view(FOUNDER, number).summary().number())
@@ -191,7 +196,8 @@ class StandbyIT extends ThreeNodeFixture {
         free.values().forEach(left -> left.set(MIN_FREE_BYTES - 1));
         await(
                 "nobody records",
-                () -> nodes.values().stream().noneMatch(node -> node.engine().availability() == EngineAvailability.OPEN));
+                () -> nodes.values().stream()
+                        .noneMatch(node -> node.engine().availability() == EngineAvailability.OPEN));
         await("a refusal that no late answer has put in doubt", () -> {
             Throwable rejection =
                     catchThrowable(() -> engine.cases().start(FOUNDER, "licence", LicenceBundles.application(), "b"));
@@ -236,14 +242,24 @@ class StandbyIT extends ThreeNodeFixture {
         for (Node node : nodes.values()) {
             await(
                     "a sealed case at each node",
-                    () -> node.engine().certifications().get(AUDITOR, number).state() == CaseCertificationService.State.SEALED);
-            assertThat(node.engine().certifications().get(AUDITOR, number).status().signatures())
+                    () -> node.engine().certifications().get(AUDITOR, number).state()
+                            == CaseCertificationService.State.SEALED);
+            assertThat(node.engine()
+                            .certifications()
+                            .get(AUDITOR, number)
+                            .status()
+                            .signatures())
                     .extracting(CertificationStatus.Signature::witness)
                     .doesNotHaveDuplicates()
                     .hasSizeGreaterThanOrEqualTo(2);
             await(
                     "statements shown here",
-                    () -> node.engine().ledger().witnesses().conformanceStatements().size() >= 2);
+                    () -> node.engine()
+                                    .ledger()
+                                    .witnesses()
+                                    .conformanceStatements()
+                                    .size()
+                            >= 2);
         }
     }
 
@@ -260,8 +276,8 @@ class StandbyIT extends ThreeNodeFixture {
             clients.add(Thread.ofPlatform().start(() -> {
                 for (int i = 0; i < 12; i++) {
                     try {
-                        String number =
-                                engine.cases().start(FOUNDER, "licence", LicenceBundles.application(), client + "-" + i);
+                        String number = engine.cases()
+                                .start(FOUNDER, "licence", LicenceBundles.application(), client + "-" + i);
                         engine.tasks().complete(AMR_LI, task(engine, AMR_LI, number), Map.of("verdict", "grant"));
                         submitted.add(number);
                     } catch (RuntimeException e) {
@@ -378,7 +394,8 @@ class StandbyIT extends ThreeNodeFixture {
         for (int node : List.copyOf(nodes.keySet())) {
             Engine engine = nodes.get(node).engine();
             scans.put(node, new AtomicInteger());
-            threads.add(startIntegrityScans(engine, () -> busy.get() && nodes.containsKey(node), alarms, scans.get(node)));
+            threads.add(
+                    startIntegrityScans(engine, () -> busy.get() && nodes.containsKey(node), alarms, scans.get(node)));
             if (node != first) {
                 threads.add(Thread.ofPlatform().start(() -> {
                     for (int i = 0; busy.get(); i++) {

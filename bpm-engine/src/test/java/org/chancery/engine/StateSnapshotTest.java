@@ -2,8 +2,8 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.LicenceNodeFixture.assertMatchesLedger;
-import static org.chancery.engine.LicenceNodeFixture.submit;
 import static org.chancery.engine.LicenceNodeFixture.awaitCondition;
+import static org.chancery.engine.LicenceNodeFixture.submit;
 import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import java.io.IOException;
@@ -18,16 +18,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.cases.LicenceBundles;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.DatabaseFixture;
-import org.chancery.ledger.Leaf;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.register.RegisterRepository;
 import org.chancery.ledger.ClusterMembership;
+import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,15 +119,20 @@ class StateSnapshotTest {
         String number;
         try (Engine engine = start(1)) {
             number = submit(engine, "a");
-            submitUntil(engine, SNAPSHOT_INTERVAL); // stop here: with two states in quick succession, one may be written and the other recorded
+            submitUntil(
+                    engine,
+                    SNAPSHOT_INTERVAL); // stop here: with two states in quick succession, one may be written and the
+            // other recorded
             awaitCondition("a snapshot", () -> !snapshots(1).isEmpty());
             awaitCondition("the ledger tells of it", () -> !stateHashRecords().isEmpty());
             submitUntil(engine, 2 * SNAPSHOT_INTERVAL);
-            assertThat(engine.integrity().check(LicenceNodeFixture.TIMEOUT).isConsistent()).isTrue();
+            assertThat(engine.integrity().check(LicenceNodeFixture.TIMEOUT).isConsistent())
+                    .isTrue();
             submitUntil(engine, ledger.head().size() + 5);
         }
         assertThat(stateHashRecords()).allSatisfy(record -> assertThat(record).contains("\"size\":", "\"hash\":\""));
-        assertThat(EngineNode.checkConformance(ledger, Locale.ENGLISH, Instant::now).count(ConformanceReport.Kind.DEVIATION))
+        assertThat(EngineNode.checkConformance(ledger, Locale.ENGLISH, Instant::now)
+                        .count(ConformanceReport.Kind.DEVIATION))
                 .isZero();
 
         ledger.members(new TwoNodeMembership("voter-2", handlers));
@@ -135,7 +140,8 @@ class StateSnapshotTest {
             assertThat(snapshots(2)).as("what it fetched").isNotEmpty();
             assertThat(engine.cases().view(FOUNDER, number).summary().title()).isEqualTo("天山乳业");
             assertMatchesLedger(engine);
-            assertThat(engine.integrity().check(LicenceNodeFixture.TIMEOUT).isConsistent()).isTrue();
+            assertThat(engine.integrity().check(LicenceNodeFixture.TIMEOUT).isConsistent())
+                    .isTrue();
         }
     }
 
@@ -146,7 +152,9 @@ class StateSnapshotTest {
             TransactionRunner transactions = new TransactionRunner((ProcessEngineConfigurationImpl)
                     ((EngineNode) engine).processEngine().getProcessEngineConfiguration());
             transactions.run(connection -> {
-                for (long size = SNAPSHOT_INTERVAL; size < 10 * SNAPSHOT_INTERVAL; size += SNAPSHOT_INTERVAL) { // prevents the correct hash from being recorded
+                for (long size = SNAPSHOT_INTERVAL;
+                        size < 10 * SNAPSHOT_INTERVAL;
+                        size += SNAPSHOT_INTERVAL) { // prevents the correct hash from being recorded
                     new RegisterRepository(connection).putIfAbsent("state-hashed", String.valueOf(size), "false");
                 }
                 return true;

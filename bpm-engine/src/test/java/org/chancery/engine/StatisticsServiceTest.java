@@ -23,18 +23,18 @@ import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.StatisticsService.ClosedCases;
+import org.chancery.engine.StatisticsService.CurrentLoad;
 import org.chancery.engine.StatisticsService.OpenCases;
 import org.chancery.engine.StatisticsService.Period;
-import org.chancery.engine.StatisticsService.CurrentLoad;
-import org.chancery.engine.StatisticsService.TargetStatus;
 import org.chancery.engine.StatisticsService.Step;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.StatisticsService.TargetStatus;
 import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,7 +78,8 @@ class StatisticsServiceTest {
         try (ShardedEngine stopping = engine) {
             stopping.shards()
                     .all()
-                    .forEach(shard -> LicenceNodeFixture.assertMatchesLedger(shard.engine().orElseThrow()));
+                    .forEach(shard -> LicenceNodeFixture.assertMatchesLedger(
+                            shard.engine().orElseThrow()));
         } finally {
             ClockUtil.reset();
         }
@@ -143,7 +144,9 @@ class StatisticsServiceTest {
         Period before = new Period(periodStart, firstEnded);
         Period then = new Period(firstEnded, firstEnded.plusMillis(1));
         assertThat(statistics.closedCases(ANALYST, before)).isEmpty();
-        assertThat(statistics.closedCases(ANALYST, then)).extracting(ClosedCases::inTime).containsExactly(1L);
+        assertThat(statistics.closedCases(ANALYST, then))
+                .extracting(ClosedCases::inTime)
+                .containsExactly(1L);
         assertThat(step(model, "tax", before).completed().count()).isZero();
         assertThat(step(model, "tax", then).completed().count()).isOne();
     }
@@ -182,7 +185,11 @@ class StatisticsServiceTest {
 
         List.of(late, paused, onTime).forEach(number -> complete(AMR_LI, number));
         List.of(late, paused, onTime, atRisk).forEach(number -> complete(TAX_ZHAO, number));
-        assertThat(statistics.closedCases(TAX_HEAD, period()).getFirst().durations().count())
+        assertThat(statistics
+                        .closedCases(TAX_HEAD, period())
+                        .getFirst()
+                        .durations()
+                        .count())
                 .isEqualTo(4);
         Actor lent = UngatedEngineFixture.person("p-lent", "amr", Role.SUPERVISOR, "tax");
         Actor elsewhere = UngatedEngineFixture.person("p-bank", "bank", Role.SUPERVISOR, "bank");
@@ -198,7 +205,8 @@ class StatisticsServiceTest {
         OrganisationService organisation = engine.backOffice().organisation();
         organisation.enrol(List.of(head));
         organisation.saveDepartment(ADMIN, new OrganisationService.Department("tax-east", "tax", "East", Set.of(EAST)));
-        organisation.savePosition(ADMIN, new OrganisationService.Position("head", "tax-east", "Head", Set.of("tax"), Set.of()));
+        organisation.savePosition(
+                ADMIN, new OrganisationService.Position("head", "tax-east", "Head", Set.of("tax"), Set.of()));
         organisation.assignPosition(ADMIN, head.personId(), "head", true);
         runPermitCase(WEST, Duration.ZERO, ofHours(1));
         runPermitCase("3102", Duration.ZERO, ofHours(2));

@@ -31,7 +31,8 @@ abstract class TaskDraftChecks extends AbstractCaseDocumentChecks {
         Map<String, Object> given = engine.tasks().open(AMR_LI, task).values();
         List<CaseService.Step> trail = engine.cases().auditTrail(applicant, number);
 
-        documentService.saveDraft(AMR_LI, task, Map.of("score", "not a number", "reason", "还在核对", "company", "read only"));
+        documentService.saveDraft(
+                AMR_LI, task, Map.of("score", "not a number", "reason", "还在核对", "company", "read only"));
         long saved = ledgerSize();
         documentService.saveDraft(AMR_LI, task, half);
 
@@ -42,7 +43,9 @@ abstract class TaskDraftChecks extends AbstractCaseDocumentChecks {
         assertRejected("paper.holder-only", () -> documentService.findDraft(AMR_WANG, task));
         assertRejected("paper.holder-only", () -> documentService.saveDraft(AMR_WANG, task, half));
         assertRejected("task.other-department", () -> documentService.findDraft(TAX_ZHAO, task));
-        assertRejected("paper.draft-too-long", () -> documentService.saveDraft(AMR_LI, task, Map.of("reason", "x".repeat(200_000))));
+        assertRejected(
+                "paper.draft-too-long",
+                () -> documentService.saveDraft(AMR_LI, task, Map.of("reason", "x".repeat(200_000))));
     }
 
     @Test
@@ -75,7 +78,9 @@ abstract class TaskDraftChecks extends AbstractCaseDocumentChecks {
 
         Instant now = Instant.now();
         duties.createSubstitution(
-                absent, new OrganisationService.SubstitutionTerms(absent.personId(), deputy.personId(), now, now.plusSeconds(3600), Set.of()));
+                absent,
+                new OrganisationService.SubstitutionTerms(
+                        absent.personId(), deputy.personId(), now, now.plusSeconds(3600), Set.of()));
 
         assertThat(draft(deputy)).isEqualTo(Map.of("reason", "一半"));
         documentService.saveDraft(deputy, task, Map.of("reason", "一半，另一半"));
@@ -89,7 +94,8 @@ abstract class TaskDraftChecks extends AbstractCaseDocumentChecks {
             number = engine.cases().start(applicant, "licence", LicenceBundles.application(), "race " + round);
             task = task(AMR_LI);
             engine.tasks().claim(AMR_LI, task);
-            List<String> outcomes = race(this::grant, () -> documentService.saveDraft(AMR_LI, task, Map.of("reason", "迟到")));
+            List<String> outcomes =
+                    race(this::grant, () -> documentService.saveDraft(AMR_LI, task, Map.of("reason", "迟到")));
             assertThat(outcomes.getFirst()).isEqualTo("done");
             assertThat(countRows("CH_DRAFT", "TASK_ID_", task)).isZero();
         }
@@ -103,7 +109,8 @@ abstract class TaskDraftChecks extends AbstractCaseDocumentChecks {
         documentService.saveDraft(hasty, task, large);
         long before = ledgerSize();
 
-        assertRejected("paper.too-often", () -> documentService.saveDraft(hasty, task, Map.of("reason", "y".repeat(150_000))));
+        assertRejected(
+                "paper.too-often", () -> documentService.saveDraft(hasty, task, Map.of("reason", "y".repeat(150_000))));
         documentService.saveDraft(hasty, task, large);
 
         assertThat(ledgerSize()).isEqualTo(before);

@@ -19,12 +19,12 @@ import org.chancery.engine.InboxService.Condition;
 import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.Page;
 import org.chancery.engine.InboxService.Row;
+import org.chancery.engine.InboxService.Scope;
 import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.InboxService.Urgency;
 import org.chancery.engine.InboxService.Value;
-import org.chancery.engine.InboxService.Scope;
-import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.persistence.Jdbc;
 import org.junit.jupiter.api.Test;
 
 /** Tests the visibility and order of tasks in task lists. */
@@ -95,7 +95,9 @@ abstract class TaskListChecks extends AbstractInboxChecks {
                 new Condition("capital", Condition.Operator.AT_LEAST, "10"),
                 new Condition("capital", Condition.Operator.AT_MOST, "99"));
         assertThat(titles(AMR_LI, here.withService("", "", between))).containsExactly("half");
-        assertThat(titles(AMR_LI, here.withService("", "", List.of(new Condition("capital", Condition.Operator.IS, "9")))))
+        assertThat(titles(
+                        AMR_LI,
+                        here.withService("", "", List.of(new Condition("capital", Condition.Operator.IS, "9")))))
                 .containsExactly("nine");
         assertThat(inboxes().filterOptions(AMR_LI).columns()).map(Column::key).containsExactly("capital", "licence");
     }
@@ -136,12 +138,15 @@ abstract class TaskListChecks extends AbstractInboxChecks {
         assertThat(titles(deputy, mine)).isEmpty();
 
         Instant now = Instant.now();
-        organisation.createSubstitution(away, new OrganisationService.SubstitutionTerms("p-away", "p-deputy", now, now.plusSeconds(3600), Set.of()));
+        organisation.createSubstitution(
+                away,
+                new OrganisationService.SubstitutionTerms("p-away", "p-deputy", now, now.plusSeconds(3600), Set.of()));
         assertThat(InboxPermitFixture.rows(engine(), deputy, mine, Sort.URGENCY))
                 .map(Row::onBehalfOf)
                 .containsExactly(Optional.of("p-away"));
 
-        organisation.endSubstitution(away, organisation.substitutions(away).getFirst().id());
+        organisation.endSubstitution(
+                away, organisation.substitutions(away).getFirst().id());
         assertThat(titles(deputy, mine)).isEmpty();
     }
 
@@ -153,7 +158,8 @@ abstract class TaskListChecks extends AbstractInboxChecks {
         OrganisationService organisation = engine().backOffice().organisation();
         organisation.enrol(List.of(local));
         organisation.saveDepartment(ADMIN, new OrganisationService.Department("near", "amr", "Near", Set.of("1501")));
-        organisation.savePosition(ADMIN, new OrganisationService.Position("desk", "near", "Desk", Set.of("amr"), Set.of()));
+        organisation.savePosition(
+                ADMIN, new OrganisationService.Position("desk", "near", "Desk", Set.of("amr"), Set.of()));
         organisation.assignPosition(ADMIN, "p-local", "desk", true);
 
         assertThat(titles(local, ALL)).containsExactly("near");

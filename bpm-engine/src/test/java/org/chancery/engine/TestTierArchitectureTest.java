@@ -9,8 +9,9 @@ class TestTierArchitectureTest {
 
     @Test
     void testsFollowTheTierRules() {
-        TestTierRules rules =
-                TestTierRules.forModuleOf(getClass()).expensive(LedgerNode.class).ignoring(PostgresServer.class);
+        TestTierRules rules = TestTierRules.forModuleOf(getClass())
+                .expensive(LedgerNode.class)
+                .ignoring(PostgresServer.class);
         rules.check(3);
     }
 }

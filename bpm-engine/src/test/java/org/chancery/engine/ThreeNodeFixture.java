@@ -22,8 +22,8 @@ import org.chancery.engine.h2.H2Directory;
 import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.PortAllocator;
+import org.chancery.ledger.SigningConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,8 +139,8 @@ abstract class ThreeNodeFixture {
 
     /** Modifies a node's H2 database directly, bypassing the engine. */
     void executeBypassingGate(int node, String change) throws SQLException {
-        try (Connection connection =
-                        DriverManager.getConnection(new H2Directory(directory(node).resolve("engine/h2")).url(), "sa", "");
+        try (Connection connection = DriverManager.getConnection(
+                        new H2Directory(directory(node).resolve("engine/h2")).url(), "sa", "");
                 Statement statement = connection.createStatement()) {
             statement.execute(change);
         }

@@ -19,11 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.DatabaseFixture;
-import org.chancery.ledger.Ledger;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +54,9 @@ class UpgradeTest {
             number = leader.apply("before");
             submissionLeaf = ledger.head().size() - 1;
         }
-        assertThat(nextReleaseNode(1).auditOffline()).as("what the last release left").isEmpty();
+        assertThat(nextReleaseNode(1).auditOffline())
+                .as("what the last release left")
+                .isEmpty();
         try (VersionedNode leader = nextReleaseNode(1).start()) {
             try (VersionedNode standby = currentReleaseNode(2).start()) {
                 leader.apply("while rolling");
@@ -146,7 +148,8 @@ class UpgradeTest {
         assertThat(nextReleaseNode(1).auditOffline()).isEmpty();
         executeBypassingGate("drop table CH_A");
         assertThat(nextReleaseNode(1).auditOffline()).containsExactly("CH_A.*");
-        assertThatThrownBy(currentReleaseNode(1)::start).hasMessageContaining(DatabaseFixture.POSTGRES ? "a newer release" : UNKNOWN);
+        assertThatThrownBy(currentReleaseNode(1)::start)
+                .hasMessageContaining(DatabaseFixture.POSTGRES ? "a newer release" : UNKNOWN);
     }
 
     @Test
@@ -156,7 +159,9 @@ class UpgradeTest {
             while (ledger.head().size() < LoadedVersionNodeFixture.SNAPSHOT_INTERVAL) {
                 leader.apply("case " + ledger.head().size());
             }
-            awaitCondition("the ledger tells of it", () -> records("business").toString().contains(StateHash.TRANSITION_TYPE));
+            awaitCondition(
+                    "the ledger tells of it",
+                    () -> records("business").toString().contains(StateHash.TRANSITION_TYPE));
             awaitCondition("it is written", () -> !snapshots(1).isEmpty());
             try (VersionedNode standby = nextReleaseNode(2).start()) {
                 assertSameState(leader, standby);
@@ -211,7 +216,8 @@ class UpgradeTest {
     }
 
     private List<File> snapshots(int node) {
-        File[] files = directory(node).resolve("snapshots").toFile().listFiles((in, name) -> name.endsWith(".snapshot"));
+        File[] files =
+                directory(node).resolve("snapshots").toFile().listFiles((in, name) -> name.endsWith(".snapshot"));
         return files == null ? List.of() : List.of(files);
     }
 
@@ -235,7 +241,9 @@ class UpgradeTest {
     }
 
     private String url(int node) {
-        return DatabaseFixture.emptyIn(directory(node)) instanceof EngineConfig.Database.Postgres server ? server.url() : "";
+        return DatabaseFixture.emptyIn(directory(node)) instanceof EngineConfig.Database.Postgres server
+                ? server.url()
+                : "";
     }
 
     /** Returns a node's view of the ledger: node 1 leads; the others read the same leaves but cannot append. */

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.chancery.engine.WitnessProgress.Cosigned;
 import org.chancery.engine.WitnessProgress.CheckSummary;
+import org.chancery.engine.WitnessProgress.Cosigned;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the displayed progress changes only with the case, not with every log entry. */

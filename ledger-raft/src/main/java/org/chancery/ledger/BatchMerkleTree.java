@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.chancery.ledger.verify.SaltedReading;
-import org.chancery.ledger.verify.ReadingReceiptText;
 import org.chancery.ledger.verify.MerkleHasher;
+import org.chancery.ledger.verify.ReadingReceiptText;
+import org.chancery.ledger.verify.SaltedReading;
 
 /**
  * The Merkle tree (RFC 9162 §2.1) over the events batched in one side ledger entry. Each leaf has its own salt, derived
@@ -74,13 +74,15 @@ public final class BatchMerkleTree {
                 from = split;
             }
         }
-        return new ReadingReceiptText(new SaltedReading(reading, salt), position, path.reversed(), entryReceipt.parseSideReceipt())
+        return new ReadingReceiptText(
+                        new SaltedReading(reading, salt), position, path.reversed(), entryReceipt.parseSideReceipt())
                 .render();
     }
 
     /** The leaf hash of a reading (RFC 9162 §2.1.1). */
     public static Hash leaf(ReceiptReading reading, Salt salt) {
-        return new Hash(MerkleHasher.leaf(new SaltedReading(reading, salt).render().getBytes(StandardCharsets.UTF_8)));
+        return new Hash(
+                MerkleHasher.leaf(new SaltedReading(reading, salt).render().getBytes(StandardCharsets.UTF_8)));
     }
 
     private Salt salt(int position) {
@@ -92,7 +94,9 @@ public final class BatchMerkleTree {
     }
 
     private byte[] root(int from, int to) {
-        return to - from == 1 ? leaves.get(from) : MerkleHasher.node(root(from, split(from, to)), root(split(from, to), to));
+        return to - from == 1
+                ? leaves.get(from)
+                : MerkleHasher.node(root(from, split(from, to)), root(split(from, to), to));
     }
 
     private static int split(int from, int to) {

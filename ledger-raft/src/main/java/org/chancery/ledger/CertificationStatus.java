@@ -64,12 +64,14 @@ public record CertificationStatus(
 
     /** Returns the uncertified status used when there is no policy. */
     public static CertificationStatus noPolicy() {
-        return new CertificationStatus(0, List.of(), List.of(), List.of(), Map.of(), Optional.empty(), Optional.empty());
+        return new CertificationStatus(
+                0, List.of(), List.of(), List.of(), Map.of(), Optional.empty(), Optional.empty());
     }
 
     /** Returns the uncertified status used when the policy is invalid. */
     public static CertificationStatus invalidPolicy(String policyError) {
-        return new CertificationStatus(0, List.of(), List.of(), List.of(), Map.of(), Optional.empty(), Optional.of(policyError));
+        return new CertificationStatus(
+                0, List.of(), List.of(), List.of(), Map.of(), Optional.empty(), Optional.of(policyError));
     }
 
     /** Returns a copy with the reasons why witness responses do not count. */
@@ -89,7 +91,8 @@ public record CertificationStatus(
 
     /** Returns whether the signature counts towards certification. */
     public boolean isCounted(Signature one) {
-        return one.verdict().allowsCertification() && findRetraction(one.witness()).isEmpty();
+        return one.verdict().allowsCertification()
+                && findRetraction(one.witness()).isEmpty();
     }
 
     /** Returns whether any policy witness states that the case deviated, which vetoes certification. */

@@ -32,7 +32,12 @@ public final class ConformanceStatement {
      * @param note the statement as a C2SP signed-note; see {@code org.chancery.ledger.verify.ConformanceNote}
      */
     public ConformanceStatement(
-            String witness, String verifierKey, TreeHead head, Instant at, List<ConformanceFinding> findings, String note) {
+            String witness,
+            String verifierKey,
+            TreeHead head,
+            Instant at,
+            List<ConformanceFinding> findings,
+            String note) {
         this.witness = witness;
         this.verifierKey = verifierKey;
         this.head = head;
@@ -98,7 +103,9 @@ public final class ConformanceStatement {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof ConformanceStatement statement && note.equals(statement.note) && verifierKey.equals(statement.verifierKey);
+        return other instanceof ConformanceStatement statement
+                && note.equals(statement.note)
+                && verifierKey.equals(statement.verifierKey);
     }
 
     @Override

@@ -107,7 +107,8 @@ public final class DiskSpace {
 
         private long measure() {
             File[] subdirectories = directory.listFiles(File::isDirectory);
-            return Stream.concat(Stream.of(directory), subdirectories == null ? Stream.empty() : Stream.of(subdirectories))
+            return Stream.concat(
+                            Stream.of(directory), subdirectories == null ? Stream.empty() : Stream.of(subdirectories))
                     .mapToLong(File::getUsableSpace)
                     .min()
                     .orElseThrow();

@@ -76,6 +76,8 @@ public final class FindingMessages {
     }
 
     private static StructuredMessage.Kind parseKind(String label) {
-        return label == null ? StructuredMessage.Kind.VALUE : StructuredMessage.Kind.valueOf(label.toUpperCase(Locale.ROOT));
+        return label == null
+                ? StructuredMessage.Kind.VALUE
+                : StructuredMessage.Kind.valueOf(label.toUpperCase(Locale.ROOT));
     }
 }

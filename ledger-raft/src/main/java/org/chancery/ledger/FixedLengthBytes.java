@@ -28,7 +28,9 @@ abstract sealed class FixedLengthBytes permits Hash, Salt {
 
     @Override
     public final boolean equals(Object other) {
-        return other instanceof FixedLengthBytes that && getClass() == that.getClass() && Arrays.equals(bytes, that.bytes);
+        return other instanceof FixedLengthBytes that
+                && getClass() == that.getClass()
+                && Arrays.equals(bytes, that.bytes);
     }
 
     @Override

@@ -10,7 +10,6 @@ import java.util.TreeSet;
  */
 public final class IncompleteKeyRotationException extends RuntimeException {
 
-
     private final TreeSet<String> replaced;
 
     /** @param replaced voters whose member key has been replaced, or will be at the next start */

@@ -3,8 +3,8 @@ package org.chancery.ledger;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.chancery.ledger.raft.BackupWriter;
 import org.chancery.ledger.raft.BackupRestorer;
+import org.chancery.ledger.raft.BackupWriter;
 
 /**
  * Backs up and restores a node's ledger, keys and configuration files. A backup is an owner-only directory; later
@@ -31,7 +31,8 @@ public final class LedgerBackup {
      *     entries they depend on are included
      * @param keysUnconfirmed whether subject keys were copied without a majority confirming that they are current
      */
-    public record BackupResult(Checkpoint checkpoint, long newEntries, String voter, long skippedEntries, boolean keysUnconfirmed) {}
+    public record BackupResult(
+            Checkpoint checkpoint, long newEntries, String voter, long skippedEntries, boolean keysUnconfirmed) {}
 
     /**
      * Options for a restore.
@@ -63,7 +64,8 @@ public final class LedgerBackup {
      * @throws LedgerException.Unavailable if the node does not respond, or the directory belongs to another log or
      *     history; the message gives the remedy
      */
-    public static BackupResult create(LedgerNodeConfig config, Path directory, Optional<Path> subjectKeys, String settings) {
+    public static BackupResult create(
+            LedgerNodeConfig config, Path directory, Optional<Path> subjectKeys, String settings) {
         return BackupWriter.create(config, directory, subjectKeys, settings);
     }
 

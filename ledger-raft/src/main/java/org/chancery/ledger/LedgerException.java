@@ -34,9 +34,7 @@ public abstract sealed class LedgerException extends RuntimeException {
         private final UUID recordId;
 
         public UnknownOutcome(UUID recordId, Throwable cause) {
-            super(
-                    "Outcome of record " + recordId + " is not known yet: look it up by this id before retrying",
-                    cause);
+            super("Outcome of record " + recordId + " is not known yet: look it up by this id before retrying", cause);
             this.recordId = recordId;
         }
 

@@ -28,7 +28,12 @@ public record LedgerNodeConfig(
 
     /** Creates a configuration without disk space monitoring. */
     public LedgerNodeConfig(
-            String origin, Path data, List<Integer> ports, Duration appendTimeout, int witnesses, SigningConfig signing) {
+            String origin,
+            Path data,
+            List<Integer> ports,
+            Duration appendTimeout,
+            int witnesses,
+            SigningConfig signing) {
         this(origin, data, ports, appendTimeout, witnesses, signing, DiskSpace.unlimited());
     }
 

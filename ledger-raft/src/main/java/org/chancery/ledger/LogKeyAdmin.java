@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.log.FileSigningKey;
-import org.chancery.ledger.raft.LogKeyRotation;
 import org.chancery.ledger.raft.KeyChangeAuthorization;
 import org.chancery.ledger.raft.KeyHistoryRebuilder;
+import org.chancery.ledger.raft.LogKeyRotation;
 import org.chancery.ledger.raft.SigningAlgorithmChange;
 import org.chancery.ledger.verify.KeyHistory;
 import org.chancery.ledger.verify.VerifierKey;
@@ -96,7 +96,8 @@ public final class LogKeyAdmin {
      * @throws LedgerException.Unavailable nothing was changed, or repeating the call resumes it; the message gives the
      *     cause
      */
-    public static ChangeResult rotate(LedgerNodeConfig config, KeySlot slot, Reason reason, List<Officer> officers, Clock clock) {
+    public static ChangeResult rotate(
+            LedgerNodeConfig config, KeySlot slot, Reason reason, List<Officer> officers, Clock clock) {
         return new LogKeyRotation(config, clock).run(slot, reason, officers);
     }
 
@@ -108,7 +109,8 @@ public final class LogKeyAdmin {
      * @throws LedgerException.Unavailable nothing was changed, or repeating the call resumes it; the message gives the
      *     cause
      */
-    public static ChangeResult addAlgorithm(LedgerNodeConfig config, SigningConfig.Algorithm slot, List<Officer> officers, Clock clock) {
+    public static ChangeResult addAlgorithm(
+            LedgerNodeConfig config, SigningConfig.Algorithm slot, List<Officer> officers, Clock clock) {
         return new SigningAlgorithmChange(config, slot, clock).add(officers);
     }
 
@@ -119,7 +121,8 @@ public final class LogKeyAdmin {
      * @return a result with the log's Ed25519 key
      * @throws LedgerException.Unavailable as {@link #addAlgorithm}
      */
-    public static ChangeResult removeAlgorithm(LedgerNodeConfig config, SigningConfig.Algorithm slot, List<Officer> officers, Clock clock) {
+    public static ChangeResult removeAlgorithm(
+            LedgerNodeConfig config, SigningConfig.Algorithm slot, List<Officer> officers, Clock clock) {
         return new SigningAlgorithmChange(config, slot, clock).remove(officers);
     }
 
@@ -129,7 +132,8 @@ public final class LogKeyAdmin {
      * @param key text form of the key
      * @throws LedgerException.Unavailable nothing was changed; the message gives the cause
      */
-    public static ChangeResult reportCompromised(LedgerNodeConfig config, String key, Instant since, List<Officer> officers, Clock clock) {
+    public static ChangeResult reportCompromised(
+            LedgerNodeConfig config, String key, Instant since, List<Officer> officers, Clock clock) {
         return new LogKeyRotation(config, clock).reportCompromised(key, since, officers);
     }
 

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.raft.KeyChangeAuthorization;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.KeyOfficers;
+import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
@@ -46,8 +46,8 @@ public final class OfficerSignatures {
             return KeyOfficers.parse(Files.readString(officers)).all().stream()
                     .filter(KeyOfficers.Officer::isActive)
                     .filter(officer -> notes.stream()
-                            .anyMatch(note -> officer.key()
-                                    .verify(note, note.signatures().getFirst())))
+                            .anyMatch(note ->
+                                    officer.key().verify(note, note.signatures().getFirst())))
                     .count();
         } catch (IOException | MalformedTextException e) {
             return 0;

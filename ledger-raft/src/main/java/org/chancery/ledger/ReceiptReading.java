@@ -10,4 +10,5 @@ import java.time.Instant;
  * @param sequence sequence number of the device message that carried it
  * @param quality {@code trusted}, or the reason it is not
  */
-public record ReceiptReading(String device, String attribute, Instant at, String value, long sequence, String quality) {}
+public record ReceiptReading(
+        String device, String attribute, Instant at, String value, long sequence, String quality) {}

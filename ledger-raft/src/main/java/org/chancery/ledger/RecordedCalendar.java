@@ -51,12 +51,14 @@ record RecordedCalendar(ZoneId zone, LocalTime closing, Set<LocalDate> holidays,
         return Stream.iterate(first, day -> day.plusDays(1))
                 .limit(MAX_DAYS)
                 .filter(day -> pauses.stream()
-                        .allMatch(pause ->
-                                closingTime(day).isBefore(pause.from()) || closingTime(day).isAfter(pause.until())));
+                        .allMatch(pause -> closingTime(day).isBefore(pause.from())
+                                || closingTime(day).isAfter(pause.until())));
     }
 
     private boolean isWorkingDay(LocalDate day) {
-        return day.getDayOfWeek().compareTo(DayOfWeek.SATURDAY) < 0 ? !holidays.contains(day) : workingWeekends.contains(day);
+        return day.getDayOfWeek().compareTo(DayOfWeek.SATURDAY) < 0
+                ? !holidays.contains(day)
+                : workingWeekends.contains(day);
     }
 
     private Instant closingTime(LocalDate day) {

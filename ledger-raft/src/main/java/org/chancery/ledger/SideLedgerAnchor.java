@@ -77,7 +77,8 @@ public record SideLedgerAnchor(String log, TreeHead head, List<Hash> proof) {
 
     /** Returns whether this anchor proves consistency with the previous one, or is a valid first anchor. */
     public boolean isConsistentWith(Optional<SideLedgerAnchor> previous) {
-        return previous.map(last -> last.log().equals(log) && MerkleProofVerifier.verifyConsistency(last.head(), head, proof))
+        return previous.map(last ->
+                        last.log().equals(log) && MerkleProofVerifier.verifyConsistency(last.head(), head, proof))
                 .orElse(proof.isEmpty());
     }
 }

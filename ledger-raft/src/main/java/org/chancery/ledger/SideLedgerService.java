@@ -35,7 +35,12 @@ public interface SideLedgerService {
      * @param anchorError description of a mismatching anchor, if one was read since this member started
      * @param shard whether it holds cases; see {@link #addShardFields}
      */
-    record Status(String log, List<String> keys, Optional<SideLedgerAnchor> anchor, Optional<String> anchorError, boolean shard) {}
+    record Status(
+            String log,
+            List<String> keys,
+            Optional<SideLedgerAnchor> anchor,
+            Optional<String> anchorError,
+            boolean shard) {}
 
     /** Returns this member's side ledgers by name. */
     SortedMap<String, Status> all();

@@ -143,7 +143,8 @@ public final class SlaClockVerifier {
         Map<String, Period> pauseReasons = new HashMap<>();
         Map<?, ?> listed = object(claimed, "grounds");
         require(listed.size() <= MAX_PAUSE_REASONS);
-        listed.forEach((reason, longest) -> pauseReasons.put(String.valueOf(reason), Period.of(String.valueOf(longest))));
+        listed.forEach(
+                (reason, longest) -> pauseReasons.put(String.valueOf(reason), Period.of(String.valueOf(longest))));
         ClockTerms newTerms = new ClockTerms(
                 Instant.parse(text(claimed, "from")),
                 ZoneId.of(text(claimed, "zone")),
@@ -168,8 +169,8 @@ public final class SlaClockVerifier {
 
     private void onPaused(Map<String, Object> claimed, Instant recordedAt) {
         require(dates.isPresent() && pauses.size() < MAX_PAUSE_REASONS);
-        Pause pause =
-                new Pause(text(claimed, "ground"), Instant.parse(text(claimed, "from")), Instant.parse(text(claimed, "until")));
+        Pause pause = new Pause(
+                text(claimed, "ground"), Instant.parse(text(claimed, "from")), Instant.parse(text(claimed, "until")));
         boolean listed = terms.orElseThrow().pauseReasons().containsKey(pause.reason());
         if (!listed
                 || pauses.stream().anyMatch(before -> before.reason().equals(pause.reason()))
@@ -222,7 +223,8 @@ public final class SlaClockVerifier {
 
     private void checkDueDates(ClockTerms clockTerms, Map<String, Object> claimed) {
         datesPending = false;
-        RecordedCalendar days = new RecordedCalendar(clockTerms.zone(), clockTerms.closing(), days(claimed, "off"), days(claimed, "work"));
+        RecordedCalendar days = new RecordedCalendar(
+                clockTerms.zone(), clockTerms.closing(), days(claimed, "off"), days(claimed, "work"));
         if (justPaused) {
             justPaused = false;
             Pause pause = pauses.getLast();
@@ -235,8 +237,9 @@ public final class SlaClockVerifier {
             }
         }
         int extensionDays = extended ? clockTerms.extension().map(Period::days).orElse(0) : 0;
-        Period statutoryPeriod =
-                new Period(clockTerms.statutory().days() + extensionDays, clockTerms.statutory().kind());
+        Period statutoryPeriod = new Period(
+                clockTerms.statutory().days() + extensionDays,
+                clockTerms.statutory().kind());
         Instant statutory = days.end(clockTerms.from(), statutoryPeriod, pauses);
         Instant promised = days.end(clockTerms.from(), clockTerms.promised(), pauses);
         dates = Optional.of(new DueDates(promised.isAfter(statutory) ? statutory : promised, statutory));

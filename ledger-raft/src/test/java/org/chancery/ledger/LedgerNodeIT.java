@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +33,8 @@ class LedgerNodeIT {
             long before = ledger.status().term();
             UUID id = UUID.randomUUID();
             AppendResult committed = LedgerRetries.append(ledger, record(id));
-            assertThat(committed).isEqualTo(new AppendResult(id, 0, ledger.leaf(0).term()));
+            assertThat(committed)
+                    .isEqualTo(new AppendResult(id, 0, ledger.leaf(0).term()));
             assertThat(committed.term())
                     .isPositive()
                     .isBetween(before, ledger.status().term());

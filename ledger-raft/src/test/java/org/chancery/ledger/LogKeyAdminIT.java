@@ -19,16 +19,16 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.chancery.ledger.log.LogSigningKeys;
-import org.chancery.ledger.verify.RecordedKeyEvent;
 import org.chancery.ledger.verify.KeyAuthority;
 import org.chancery.ledger.verify.KeyHistory;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.KeyOfficers;
-import org.chancery.ledger.verify.ReceiptVerifier;
-import org.chancery.ledger.verify.SignatureAlgorithm;
-import org.chancery.ledger.verify.VerifierTrust;
+import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
+import org.chancery.ledger.verify.RecordedKeyEvent;
+import org.chancery.ledger.verify.SignatureAlgorithm;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.verify.VerifierTrust;
 import org.chancery.testkit.GoCommand;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -47,7 +47,8 @@ class LogKeyAdminIT {
     private static final Clock CLOCK = Clock.systemUTC();
     private static final Path GO = Path.of("src/test/go/lines/main.go").toAbsolutePath();
 
-    private static final SigningConfig WITH_P256 = new SigningConfig(Set.of(SigningConfig.Algorithm.P256), Optional.empty());
+    private static final SigningConfig WITH_P256 =
+            new SigningConfig(Set.of(SigningConfig.Algorithm.P256), Optional.empty());
 
     /** Template that tests copy: a log with one entry and an additional P-256 signature. */
     @TempDir
@@ -72,8 +73,8 @@ class LogKeyAdminIT {
     static void createLog() throws IOException {
         Files.writeString(
                 initial.resolve("officers.vkey"),
-                LogKeyAdmin.loadOrCreateOfficerKey(officer("clerk.test", initial)) + "\n" + LogKeyAdmin.loadOrCreateOfficerKey(officer("auditor.test", initial))
-                        + "\n");
+                LogKeyAdmin.loadOrCreateOfficerKey(officer("clerk.test", initial)) + "\n"
+                        + LogKeyAdmin.loadOrCreateOfficerKey(officer("auditor.test", initial)) + "\n");
         try (LedgerNode node =
                 LedgerNode.start(LedgerNodeConfig.singleMachine(ORIGIN, initial).withSigning(WITH_P256))) {
             firstKey = node.verifierKey();
@@ -138,7 +139,8 @@ class LogKeyAdminIT {
         try (LedgerNode node = LedgerNode.start(config)) {
             assertThat(node.verifierKey()).isEqualTo(change.key());
             String fresh = append(node.ledger());
-            assertThat(verify(fresh, VerifierTrust.of(List.of(key(change.key()))))).isInstanceOf(ReceiptVerdict.Valid.class);
+            assertThat(verify(fresh, VerifierTrust.of(List.of(key(change.key())))))
+                    .isInstanceOf(ReceiptVerdict.Valid.class);
             for (String known : List.of(firstKey, change.key())) {
                 VerifierTrust trust = VerifierTrust.of(List.of(key(known))).withHistory(history());
                 assertThat(verify(oldReceipt, trust)).isInstanceOf(ReceiptVerdict.Valid.class);
@@ -151,14 +153,18 @@ class LogKeyAdminIT {
             assertThat(node.ledger().witnesses().status())
                     .allMatch(witness -> witness.failure().isEmpty());
             String record = new String(node.ledger().leaf(2).publicPart(), StandardCharsets.UTF_8);
-            assertThat(record).contains("\"key-retired\"").contains(firstKey).contains(LogKeyAdmin.loadOrCreateOfficerKey(clerk));
+            assertThat(record)
+                    .contains("\"key-retired\"")
+                    .contains(firstKey)
+                    .contains(LogKeyAdmin.loadOrCreateOfficerKey(clerk));
         }
     }
 
     @Test
     void compromiseNeedsTwoOfficersAndInvalidatesUnwitnessedCheckpoints() throws IOException, MalformedTextException {
         copy(initial, data);
-        LogKeyAdmin.Reason theft = new LogKeyAdmin.Reason.Compromised(CLOCK.instant().minusSeconds(3600));
+        LogKeyAdmin.Reason theft =
+                new LogKeyAdmin.Reason.Compromised(CLOCK.instant().minusSeconds(3600));
         for (List<LogKeyAdmin.Officer> tooFew :
                 List.of(List.of(clerk), List.of(clerk, clerk), List.<LogKeyAdmin.Officer>of())) {
             assertThatThrownBy(() -> LogKeyAdmin.rotate(config, theft, tooFew, CLOCK))
@@ -169,12 +175,14 @@ class LogKeyAdminIT {
         LogKeyAdmin.loadOrCreateOfficerKey(unknownOfficer);
         assertThatThrownBy(() -> LogKeyAdmin.rotate(config, theft, List.of(clerk, unknownOfficer), CLOCK))
                 .hasMessageContaining("stranger.test is not in");
-        LogKeyAdmin.Reason futureCompromise = new LogKeyAdmin.Reason.Compromised(CLOCK.instant().plusSeconds(3600));
+        LogKeyAdmin.Reason futureCompromise =
+                new LogKeyAdmin.Reason.Compromised(CLOCK.instant().plusSeconds(3600));
         assertThatThrownBy(() -> LogKeyAdmin.rotate(config, futureCompromise, List.of(clerk, auditor), CLOCK))
                 .hasMessageContaining("in the future");
         for (String name : List.of("cl\"erk", "cl\\erk")) {
             LogKeyAdmin.Officer unreadable = new LogKeyAdmin.Officer(name, data.resolve("unreadable.p12"));
-            assertThatThrownBy(() -> LogKeyAdmin.loadOrCreateOfficerKey(unreadable)).hasMessageContaining("must not contain quotation marks");
+            assertThatThrownBy(() -> LogKeyAdmin.loadOrCreateOfficerKey(unreadable))
+                    .hasMessageContaining("must not contain quotation marks");
             assertThatThrownBy(() -> LogKeyAdmin.rotate(config, theft, List.of(clerk, unreadable), CLOCK))
                     .hasMessageContaining("The key was not changed");
         }
@@ -206,7 +214,8 @@ class LogKeyAdminIT {
                 .verifierKey()
                 .text();
 
-        LogKeyAdmin.Reason theft = new LogKeyAdmin.Reason.Compromised(CLOCK.instant().minusSeconds(3600));
+        LogKeyAdmin.Reason theft =
+                new LogKeyAdmin.Reason.Compromised(CLOCK.instant().minusSeconds(3600));
         LogKeyAdmin.ChangeResult change = LogKeyAdmin.rotate(config, theft, List.of(clerk, auditor), CLOCK);
         assertThat(change.key()).isNotEqualTo(unused);
         assertThatThrownBy(() -> LogKeyAdmin.rotate(config, theft, List.of(clerk, auditor), CLOCK))
@@ -227,12 +236,14 @@ class LogKeyAdminIT {
         assertThatThrownBy(() -> LedgerNode.start(config))
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining("chancery keys lost");
-        LogKeyAdmin.ChangeResult change = LogKeyAdmin.rotate(config, new LogKeyAdmin.Reason.Lost(), List.of(clerk), CLOCK);
+        LogKeyAdmin.ChangeResult change =
+                LogKeyAdmin.rotate(config, new LogKeyAdmin.Reason.Lost(), List.of(clerk), CLOCK);
         assertIncompleteRotationBlocksSigning(change.key());
         VerifierTrust trust = VerifierTrust.of(List.of(key(change.key()))).withHistory(history());
         assertThat(verify(oldReceipt, trust)).isInstanceOf(ReceiptVerdict.Valid.class);
         Instant since = CLOCK.instant().minusSeconds(3600);
-        assertThatThrownBy(() -> LogKeyAdmin.reportCompromised(config, change.key(), since, List.of(clerk, auditor), CLOCK))
+        assertThatThrownBy(() ->
+                        LogKeyAdmin.reportCompromised(config, change.key(), since, List.of(clerk, auditor), CLOCK))
                 .hasMessageContaining("current key");
         LogKeyAdmin.reportCompromised(config, firstKey, since, List.of(clerk, auditor), CLOCK);
         trust = VerifierTrust.of(List.of(key(change.key()))).withHistory(history());
@@ -254,7 +265,8 @@ class LogKeyAdminIT {
         assertThatThrownBy(() -> LogKeyAdmin.reportCompromised(config, firstKey, since, List.of(clerk, auditor), CLOCK))
                 .hasMessageContaining("key change is incomplete");
         LogKeyAdmin.KeySlot additional = new LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm.P256);
-        assertThatThrownBy(() -> LogKeyAdmin.rotate(config, additional, new LogKeyAdmin.Reason.Lost(), List.of(clerk), CLOCK))
+        assertThatThrownBy(() ->
+                        LogKeyAdmin.rotate(config, additional, new LogKeyAdmin.Reason.Lost(), List.of(clerk), CLOCK))
                 .hasMessageContaining("key change is incomplete");
         Files.writeString(current, file);
         Files.delete(next);
@@ -267,15 +279,19 @@ class LogKeyAdminIT {
         LogKeyAdmin.ChangeResult change = rotation;
         String file = Files.readString(data.resolve("log.current")).strip();
         Files.writeString(data.resolve("log.next"), file + "\n" + firstKey + "\n");
-        LogKeyAdmin.ChangeResult again = LogKeyAdmin.rotate(config, new LogKeyAdmin.Reason.Routine(), List.of(clerk), CLOCK);
+        LogKeyAdmin.ChangeResult again =
+                LogKeyAdmin.rotate(config, new LogKeyAdmin.Reason.Routine(), List.of(clerk), CLOCK);
         assertThat(again).isEqualTo(change);
         assertThat(data.resolve("log.next")).doesNotExist();
         Files.writeString(data.resolve("log.next"), "log-named.p12\n" + change.key() + "\n");
-        LogKeyAdmin.ChangeResult other = LogKeyAdmin.rotate(config, new LogKeyAdmin.Reason.Routine(), List.of(clerk), CLOCK);
+        LogKeyAdmin.ChangeResult other =
+                LogKeyAdmin.rotate(config, new LogKeyAdmin.Reason.Routine(), List.of(clerk), CLOCK);
         assertThat(other.key()).isNotEqualTo(change.key());
         assertThat(other.entries()).containsExactly(3L, 4L);
         assertThat(mainKeyFiles()).containsOnly("log-named.p12", "log-named.p12.password");
-        assertThat(VerifierTrust.of(List.of(key(firstKey))).withHistory(history()).logs())
+        assertThat(VerifierTrust.of(List.of(key(firstKey)))
+                        .withHistory(history())
+                        .logs())
                 .extracting(VerifierKey::text)
                 .containsExactly(firstKey, change.key(), other.key());
     }
@@ -286,12 +302,14 @@ class LogKeyAdminIT {
         copy(initial, data);
         LogKeyAdmin.KeySlot line = new LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm.P256);
         LedgerNodeConfig without = config.withSigning(SigningConfig.ED25519_ONLY);
-        assertThatThrownBy(() -> LogKeyAdmin.rotate(without, line, new LogKeyAdmin.Reason.Routine(), List.of(clerk), CLOCK))
+        assertThatThrownBy(() ->
+                        LogKeyAdmin.rotate(without, line, new LogKeyAdmin.Reason.Routine(), List.of(clerk), CLOCK))
                 .hasMessageContaining("chancery.signatures.further");
         assertThat(data.resolve("log.p-256.next")).doesNotExist();
         LedgerNodeConfig both = config;
         String first = Files.readAllLines(data.resolve("log.vkey")).getLast();
-        LogKeyAdmin.ChangeResult change = LogKeyAdmin.rotate(both, line, new LogKeyAdmin.Reason.Routine(), List.of(clerk), CLOCK);
+        LogKeyAdmin.ChangeResult change =
+                LogKeyAdmin.rotate(both, line, new LogKeyAdmin.Reason.Routine(), List.of(clerk), CLOCK);
         assertThat(change.entries()).containsExactly(1L, 2L);
         assertThat(Files.readAllLines(data.resolve("log.vkey"))).containsExactly(firstKey, change.key());
         assertThat(keyFiles())
@@ -302,14 +320,16 @@ class LogKeyAdminIT {
         String fresh = history().receipts().getLast();
         for (String known : List.of(first, change.key())) {
             VerifierTrust trust = trustRequiringP256(firstKey, known);
-            assertThat(verify(known.equals(first) ? fresh : oldReceipt, trust)).isInstanceOf(ReceiptVerdict.NotSigned.class);
+            assertThat(verify(known.equals(first) ? fresh : oldReceipt, trust))
+                    .isInstanceOf(ReceiptVerdict.NotSigned.class);
             assertThat(verify(oldReceipt, trust.withHistory(history()))).isInstanceOf(ReceiptVerdict.Valid.class);
             assertThat(verify(fresh, trust.withHistory(history()))).isInstanceOf(ReceiptVerdict.Valid.class);
             // trusting only the P-256 key
             assertThat(verify(fresh, VerifierTrust.of(List.of(key(known))).withHistory(history())))
                     .isInstanceOf(ReceiptVerdict.Valid.class);
         }
-        assertThatThrownBy(() -> LogKeyAdmin.reportCompromised(both, change.key(), CLOCK.instant(), List.of(clerk, auditor), CLOCK))
+        assertThatThrownBy(() -> LogKeyAdmin.reportCompromised(
+                        both, change.key(), CLOCK.instant(), List.of(clerk, auditor), CLOCK))
                 .hasMessageContaining("current key");
 
         String file = Files.readAllLines(data.resolve("log.p-256.current")).getFirst();
@@ -320,7 +340,8 @@ class LogKeyAdminIT {
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining(file)
                 .hasMessageContaining("chancery keys lost --line p-256");
-        LogKeyAdmin.ChangeResult third = LogKeyAdmin.rotate(both, line, new LogKeyAdmin.Reason.Lost(), List.of(clerk), CLOCK);
+        LogKeyAdmin.ChangeResult third =
+                LogKeyAdmin.rotate(both, line, new LogKeyAdmin.Reason.Lost(), List.of(clerk), CLOCK);
         String last = history().receipts().getLast();
         // Ed25519 alone cannot introduce a key to a verifier that requires P-256
         assertThat(verify(last, trustRequiringP256(firstKey, change.key()).withHistory(history())))
@@ -352,12 +373,15 @@ class LogKeyAdminIT {
                 .hasMessageContaining("chancery keys begin --line p-256");
         assertThatThrownBy(() -> LogKeyAdmin.addAlgorithm(without, SigningConfig.Algorithm.P256, List.of(clerk), CLOCK))
                 .hasMessageContaining("chancery.signatures.further");
-        LogKeyAdmin.ChangeResult change = LogKeyAdmin.addAlgorithm(config, SigningConfig.Algorithm.P256, List.of(clerk), CLOCK);
+        LogKeyAdmin.ChangeResult change =
+                LogKeyAdmin.addAlgorithm(config, SigningConfig.Algorithm.P256, List.of(clerk), CLOCK);
         assertThat(change.entries()).containsExactly(2L);
         assertThat(change.key()).isNotEqualTo(first);
         assertThatThrownBy(() -> LogKeyAdmin.addAlgorithm(config, SigningConfig.Algorithm.P256, List.of(clerk), CLOCK))
                 .hasMessageContaining("already");
-        assertThat(VerifierTrust.of(List.of(key(firstKey))).withHistory(history()).logs())
+        assertThat(VerifierTrust.of(List.of(key(firstKey)))
+                        .withHistory(history())
+                        .logs())
                 .contains(key(change.key()));
         try (LedgerNode node = LedgerNode.start(config)) {
             assertThat(verify(append(node.ledger()), trustRequiringP256(firstKey, change.key())))
@@ -374,8 +398,8 @@ class LogKeyAdminIT {
     }
 
     private static String append(Ledger ledger) {
-        long index =
-                LedgerRetries.append(ledger, LedgerNodeIT.record(UUID.randomUUID())).index();
+        long index = LedgerRetries.append(ledger, LedgerNodeIT.record(UUID.randomUUID()))
+                .index();
         return ledger.receipt(index).text();
     }
 

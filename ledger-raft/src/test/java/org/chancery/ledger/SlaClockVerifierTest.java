@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.chancery.ledger.SlaClockVerifier.ViolationType;
 import org.chancery.ledger.SlaClockVerifier.Violation;
+import org.chancery.ledger.SlaClockVerifier.ViolationType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -12,8 +12,8 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.chancery.ledger.log.ReferenceMerkleTree;
-import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
 import org.junit.jupiter.api.Test;
 
@@ -76,10 +76,11 @@ public abstract class VerifiableLedgerContractTest extends LedgerContractTest {
 
         String receipt = ledger().receipt(index).text();
 
-        assertThat(verifier.verify(receipt.getBytes(UTF_8))).isInstanceOfSatisfying(ReceiptVerdict.Valid.class, valid -> {
-            assertThat(valid.index()).isEqualTo(index);
-            assertThat(valid.record()).isEqualTo(new String(entry.publicPart(), UTF_8));
-        });
+        assertThat(verifier.verify(receipt.getBytes(UTF_8)))
+                .isInstanceOfSatisfying(ReceiptVerdict.Valid.class, valid -> {
+                    assertThat(valid.index()).isEqualTo(index);
+                    assertThat(valid.record()).isEqualTo(new String(entry.publicPart(), UTF_8));
+                });
         String altered =
                 receipt.replace(entry.id().toString(), UUID.randomUUID().toString());
         assertThat(verifier.verify(altered.getBytes(UTF_8))).isInstanceOf(ReceiptVerdict.Altered.class);
@@ -118,7 +119,8 @@ public abstract class VerifiableLedgerContractTest extends LedgerContractTest {
     }
 
     private void assertUnreadable(UUID id, byte[] encrypted) {
-        assertThatThrownBy(() -> ledger().cipher().decrypt(id, encrypted)).isInstanceOf(LedgerException.Unreadable.class);
+        assertThatThrownBy(() -> ledger().cipher().decrypt(id, encrypted))
+                .isInstanceOf(LedgerException.Unreadable.class);
     }
 
     private ReferenceMerkleTree referenceTree() {

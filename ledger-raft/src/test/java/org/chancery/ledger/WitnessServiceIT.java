@@ -36,7 +36,8 @@ class WitnessServiceIT {
                 append(ledger);
                 int size = i;
                 LedgerRetries.await(() -> bothSigned(ledger, size));
-                Checkpoint cosigned = ledger.witnesses().awaitCosigned(i, TIMEOUT).orElseThrow();
+                Checkpoint cosigned =
+                        ledger.witnesses().awaitCosigned(i, TIMEOUT).orElseThrow();
                 CheckpointNote note = CheckpointNote.parse(cosigned.note());
                 assertThat(note.head()).isEqualTo(cosigned.head());
                 assertThat(note.isSignedBy(VerifierKey.parse(node.verifierKey())))
@@ -69,7 +70,8 @@ class WitnessServiceIT {
         try (LedgerNode node = LedgerNode.start(LedgerNodeConfig.singleMachine(ORIGIN, data))) {
             Ledger ledger = node.ledger();
             append(ledger);
-            ConformanceChecker strict = (leaf, record) -> List.of(new ConformanceFinding.Deviation("case", leaf, "Task", "never lawful"));
+            ConformanceChecker strict =
+                    (leaf, record) -> List.of(new ConformanceFinding.Deviation("case", leaf, "Task", "never lawful"));
             ledger.witnesses().startChecking(() -> strict);
             append(ledger);
             LedgerRetries.await(() -> ledger.witnesses().conformanceStatements().stream()
@@ -89,7 +91,8 @@ class WitnessServiceIT {
     /** Must be polled, because a slow witness is skipped in one round and retried in the next. */
     private boolean bothSigned(Ledger ledger, int size) {
         try {
-            Checkpoint cosigned = ledger.witnesses().awaitCosigned(size, TIMEOUT).orElseThrow();
+            Checkpoint cosigned =
+                    ledger.witnesses().awaitCosigned(size, TIMEOUT).orElseThrow();
             return policy().evaluate(SignedNote.parse(cosigned.note())).met();
         } catch (Exception e) {
             throw new AssertionError(e);
@@ -133,7 +136,8 @@ class WitnessServiceIT {
         try (LedgerNode node = LedgerNode.start(LedgerNodeConfig.singleMachine(ORIGIN, data))) {
             Ledger ledger = node.ledger();
             append(ledger);
-            assertThat(ledger.witnesses().awaitCosigned(1, Duration.ofSeconds(2))).isEmpty();
+            assertThat(ledger.witnesses().awaitCosigned(1, Duration.ofSeconds(2)))
+                    .isEmpty();
             LedgerRetries.await(() -> ledger.witnesses().status().stream()
                     .allMatch(witness -> witness.failure().orElse("").contains("entries are lost")));
             assertThat(ledger.publishedCheckpoint()).isEqualTo(ledger.checkpoint());

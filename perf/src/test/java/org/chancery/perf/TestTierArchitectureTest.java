@@ -9,7 +9,8 @@ class TestTierArchitectureTest {
     @Test
     void testsFollowTheTierRules() {
         // The benchmarks in src/main are the fixtures of this module, so calls are followed through them too.
-        TestTierRules rules = TestTierRules.forModuleOf(getClass(), BenchLauncher.class).expensive(LedgerNode.class);
+        TestTierRules rules =
+                TestTierRules.forModuleOf(getClass(), BenchLauncher.class).expensive(LedgerNode.class);
         rules.check(1);
     }
 }

@@ -10,14 +10,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.chancery.engine.BusinessCalendar;
-import org.chancery.engine.SlaService;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.SlaService;
 import org.chancery.rules.HolidayCalendar;
 import org.chancery.rules.LegalClock;
-import org.chancery.rules.TimeLimit;
 import org.chancery.rules.NoCalendarException;
 import org.chancery.rules.PauseInterval;
+import org.chancery.rules.TimeLimit;
 
 /** Adapts the legal clock to the engine's calendar interface, so the engine does not depend on the rules. */
 public record LegalBusinessCalendar(LegalClock clock) implements BusinessCalendar {
@@ -34,7 +34,8 @@ public record LegalBusinessCalendar(LegalClock clock) implements BusinessCalenda
 
     @Override
     public Instant deadline(Instant from, SlaPolicy.Days days, List<SlaService.Pause> pauses) {
-        return requireCalendar(() -> clock.deadline(from, toLimit(days), toPauses(pauses)).at());
+        return requireCalendar(
+                () -> clock.deadline(from, toLimit(days), toPauses(pauses)).at());
     }
 
     @Override
@@ -49,7 +50,8 @@ public record LegalBusinessCalendar(LegalClock clock) implements BusinessCalenda
 
     @Override
     public Excerpt excerpt(Instant from, Instant end) {
-        return excerpt(clock.toLocalDate(from).plusDays(1), clock.toLocalDate(end).plusDays(1));
+        return excerpt(
+                clock.toLocalDate(from).plusDays(1), clock.toLocalDate(end).plusDays(1));
     }
 
     @Override
@@ -67,7 +69,8 @@ public record LegalBusinessCalendar(LegalClock clock) implements BusinessCalenda
         return requireCalendar(() -> {
             Map<Integer, String> years = new TreeMap<>();
             days.forEach(day -> years.put(day.getYear(), calendar.hash(day)));
-            List<LocalDate> unusual = days.stream().filter(calendar::isException).toList();
+            List<LocalDate> unusual =
+                    days.stream().filter(calendar::isException).toList();
             return new Excerpt(
                     unusual.stream().filter(day -> !calendar.isWorkingDay(day)).toList(),
                     unusual.stream().filter(calendar::isWorkingDay).toList(),

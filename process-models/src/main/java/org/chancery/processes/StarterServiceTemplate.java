@@ -39,7 +39,9 @@ public final class StarterServiceTemplate {
                             .replace("starter", key)
                             .replace("@PREFIX@", key.toUpperCase(Locale.ROOT))
                             .replace("@OFFICE@", office)
-                            .replace("@TITLE@", suffix.equals(".bpmn") ? escapeXml(title) : title.replace("\\", "\\\\")));
+                            .replace(
+                                    "@TITLE@",
+                                    suffix.equals(".bpmn") ? escapeXml(title) : title.replace("\\", "\\\\")));
         }
         return ModelFiles.of(files);
     }

@@ -14,19 +14,19 @@ import java.util.stream.LongStream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
+import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.evl.ServiceRatingBundle;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
@@ -50,9 +50,15 @@ class StarterServiceTemplateIT {
         Clock monday =
                 Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), Instant.parse("2026-11-23T01:00:00Z")));
         LegalClock legal = TestCalendar.legalClock();
-        List<ServiceBundle> shipped = List.of(BusinessRegistrationBundle.bundle(legal), ServiceRatingBundle.bundle(legal));
+        List<ServiceBundle> shipped =
+                List.of(BusinessRegistrationBundle.bundle(legal), ServiceRatingBundle.bundle(legal));
         EngineConfig config = new EngineConfig(
-                "node", DatabaseFixture.in(data.resolve("node")), monday, shipped, BusinessRegistrationChecks.all(monday, legal), false);
+                "node",
+                DatabaseFixture.in(data.resolve("node")),
+                monday,
+                shipped,
+                BusinessRegistrationChecks.all(monday, legal),
+                false);
         ModelFiles stall = StarterServiceTemplate.files("stall", "Stalls & \"kiosks\" <摊位> \\u", "amr");
         try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("starter.example/main", data));
                 Engine engine = EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys())) {
@@ -91,8 +97,8 @@ class StarterServiceTemplateIT {
             assertThat(refused.summary().status()).isEqualTo(CaseService.Status.REFUSED);
             ConformanceChecker checker = engine.newConformanceChecker();
             assertThat(LongStream.range(0, engine.ledger().head().size())
-                            .mapToObj(leaf ->
-                                    checker.check(leaf, engine.ledger().leaf(leaf).publicPart()))
+                            .mapToObj(leaf -> checker.check(
+                                    leaf, engine.ledger().leaf(leaf).publicPart()))
                             .flatMap(List::stream))
                     .isEmpty();
         }

@@ -33,7 +33,8 @@ public record AlertThreshold(
             throw new IllegalArgumentException("for a total, clear must be zero or more and raise must be above clear");
         }
         if (!window.isPositive() || !silence.isPositive() || debounce.isNegative()) {
-            throw new IllegalArgumentException("window and silence must be positive, and debounce must not be negative");
+            throw new IllegalArgumentException(
+                    "window and silence must be positive, and debounce must not be negative");
         }
         if (Stream.of(window, debounce, silence).anyMatch(span -> span.compareTo(MAX_DURATION) > 0)) {
             throw new IllegalArgumentException("window, debounce and silence must not exceed one day");

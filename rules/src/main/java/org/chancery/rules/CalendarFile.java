@@ -24,7 +24,8 @@ public record CalendarFile(String hash, List<String> signatures) {
     }
 
     static CalendarFile of(String text) {
-        byte[] content = text.replaceAll("(?md)^" + SIGNATURE_PREFIX + ".*\n?", "").getBytes(StandardCharsets.UTF_8);
+        byte[] content =
+                text.replaceAll("(?md)^" + SIGNATURE_PREFIX + ".*\n?", "").getBytes(StandardCharsets.UTF_8);
         return new CalendarFile(
                 Base64.getUrlEncoder().withoutPadding().encodeToString(sha256().digest(content)),
                 text.lines()

@@ -74,7 +74,9 @@ public final class CitizenId {
         if (birthDate.get().isAfter(today)) {
             return Optional.of(ValidationError.FUTURE_BIRTH);
         }
-        return text.charAt(LENGTH - 1) == checkCharacter(text) ? Optional.empty() : Optional.of(ValidationError.CHECK_CHARACTER);
+        return text.charAt(LENGTH - 1) == checkCharacter(text)
+                ? Optional.empty()
+                : Optional.of(ValidationError.CHECK_CHARACTER);
     }
 
     public static boolean isValid(String text, LocalDate today) {

@@ -53,11 +53,15 @@ public final class HolidayCalendar {
             CalendarYear year = CalendarYear.parse(file.toString(), read(file));
             if (!signed.test(year.file())) {
                 throw new InvalidCalendarException(
-                        file.toString(), 1, "the file is not signed by two current officers, or was modified after signing");
+                        file.toString(),
+                        1,
+                        "the file is not signed by two current officers, or was modified after signing");
             }
             if (overrides.put(year.year(), year) != null) {
                 throw new InvalidCalendarException(
-                        file.toString(), 1, "another file in this directory covers " + year.year() + " too; remove one of them");
+                        file.toString(),
+                        1,
+                        "another file in this directory covers " + year.year() + " too; remove one of them");
             }
         }
         Map<Integer, CalendarYear> merged = new TreeMap<>(years);

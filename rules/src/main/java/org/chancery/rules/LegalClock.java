@@ -77,7 +77,10 @@ public final class LegalClock {
      * @throws NoCalendarException if the last day is in a year without a calendar
      */
     public LegalDeadline calendarDays(Instant from, int days, Rollover rollover) {
-        return deadline(from, new TimeLimit(days, rollover == Rollover.NONE ? TimeLimit.Kind.CALENDAR : TimeLimit.Kind.ROLLED), List.of());
+        return deadline(
+                from,
+                new TimeLimit(days, rollover == Rollover.NONE ? TimeLimit.Kind.CALENDAR : TimeLimit.Kind.ROLLED),
+                List.of());
     }
 
     /**
@@ -106,7 +109,9 @@ public final class LegalClock {
     /** Returns the days remaining in a limit, including today until the office closes. */
     public int remainingDays(Instant from, TimeLimit limit, List<PauseInterval> pauses, Instant now) {
         int remaining = limit.days();
-        for (LocalDate day = toLocalDate(from).plusDays(1); remaining > 0 && closingTimeOn(day).isBefore(now); day = day.plusDays(1)) {
+        for (LocalDate day = toLocalDate(from).plusDays(1);
+                remaining > 0 && closingTimeOn(day).isBefore(now);
+                day = day.plusDays(1)) {
             remaining -= isCounted(day, limit.kind(), pauses) ? 1 : 0;
         }
         return remaining;

@@ -91,7 +91,8 @@ public record UnifiedSocialCreditCode(String value) {
     public static UnifiedSocialCreditCode issue(String registrar, String division, char block, long serial) {
         String head = registrar + division + block + encodeSerial(serial);
         if (head.length() != LENGTH - 2) {
-            throw new IllegalArgumentException("registrar must have 2 characters and division 6: " + registrar + division);
+            throw new IllegalArgumentException(
+                    "registrar must have 2 characters and division 6: " + registrar + division);
         }
         String body = head + OrganisationCode.checkCharacter(head.substring(8));
         return new UnifiedSocialCreditCode(body + checkCharacter(body));

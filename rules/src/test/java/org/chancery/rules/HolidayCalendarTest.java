@@ -91,14 +91,18 @@ class HolidayCalendarTest {
 
     @Test
     void wrongEncodingIsReported() throws IOException {
-        Files.write(directory.resolve("cn-2027.csv"), (HEADER + "2027-01-01,holiday,元旦\n").getBytes(Charset.forName("GBK")));
+        Files.write(
+                directory.resolve("cn-2027.csv"),
+                (HEADER + "2027-01-01,holiday,元旦\n").getBytes(Charset.forName("GBK")));
         assertThatThrownBy(this::loadCalendar)
                 .isInstanceOf(InvalidCalendarException.class)
                 .hasMessageContaining("line 4")
                 .hasMessageContaining("UTF-8");
         byte[] cut = (HEADER + "2027-01-01,holiday,元").getBytes(StandardCharsets.UTF_8);
         Files.write(directory.resolve("cn-2027.csv"), Arrays.copyOf(cut, cut.length - 1));
-        assertThatThrownBy(this::loadCalendar).isInstanceOf(InvalidCalendarException.class).hasMessageContaining("line 4");
+        assertThatThrownBy(this::loadCalendar)
+                .isInstanceOf(InvalidCalendarException.class)
+                .hasMessageContaining("line 4");
     }
 
     @Test

@@ -47,8 +47,8 @@ class ThresholdWindowPropertyTest {
 
     @Test
     void dailyMeanBreachesEvenIfPanesAreWiderThanTheSilenceLimit() {
-        ThresholdWindow window =
-                new ThresholdWindow(new AlertThreshold(Aggregation.MEAN, 75, 50, ofSeconds(86_400), ofSeconds(1_500), ofSeconds(1_800)));
+        ThresholdWindow window = new ThresholdWindow(
+                new AlertThreshold(Aggregation.MEAN, 75, 50, ofSeconds(86_400), ofSeconds(1_500), ofSeconds(1_800)));
         IntStream.range(0, 180).forEach(minute -> window.add(at(60L * minute), 200));
         assertThat(window.evaluate(at(60 * 180))).isEqualTo(BREACHED);
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.chancery.engine.CityCaseService;
-import org.chancery.twin.quality.ReadingQualityAssessor;
 import org.chancery.twin.alerting.DryRunEvaluator;
+import org.chancery.twin.quality.ReadingQualityAssessor;
 
 /**
  * Runs readings through the twin's quality checks and alert rules at full speed, without sending, storing or raising

@@ -64,7 +64,9 @@ public record AlertEvidence(
      * @throws HashMismatchException if the stored text does not match the hash
      */
     public static Optional<AlertEvidence> find(TwinReadModel readModel, String hash) {
-        return readModel.document(COLLECTION, hash).map(text -> parse(text, hash).without(readModel::isPersonal));
+        return readModel
+                .document(COLLECTION, hash)
+                .map(text -> parse(text, hash).without(readModel::isPersonal));
     }
 
     private AlertEvidence without(Predicate<String> personal) {
@@ -91,9 +93,15 @@ public record AlertEvidence(
                     all.path("subject").asText(),
                     Instant.parse(all.path("at").asText()),
                     JSON.treeToValue(all.path("table"), DecisionRef.class),
-                    elements(all.path("readings")).stream().map(AlertEvidence::parseSeries).toList(),
-                    elements(all.path("neighbours")).stream().map(AlertEvidence::parseSeries).toList(),
-                    elements(all.path("faults")).stream().map(AlertEvidence::parseFault).toList(),
+                    elements(all.path("readings")).stream()
+                            .map(AlertEvidence::parseSeries)
+                            .toList(),
+                    elements(all.path("neighbours")).stream()
+                            .map(AlertEvidence::parseSeries)
+                            .toList(),
+                    elements(all.path("faults")).stream()
+                            .map(AlertEvidence::parseFault)
+                            .toList(),
                     JSON.convertValue(all.path("touched"), new TypeReference<>() {}));
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
@@ -109,7 +117,8 @@ public record AlertEvidence(
         write(readings, all.putArray("readings"));
         write(neighbours, all.putArray("neighbours"));
         ArrayNode faultNodes = all.putArray("faults");
-        faults.forEach(fault -> faultNodes.addObject()
+        faults.forEach(fault -> faultNodes
+                .addObject()
                 .put("device", fault.device())
                 .put("kind", fault.kind().name())
                 .put("at", fault.at().toString())

@@ -17,5 +17,6 @@ public interface DeviceCommandService {
      *     {@code read-back-differs}.
      * @throws EngineException.NoQuorum if this node is not, or no longer, the leader; the next leader retries
      */
-    DeviceCommand execute(String id, String caseNumber, String device, String attribute, String value, Duration timeout);
+    DeviceCommand execute(
+            String id, String caseNumber, String device, String attribute, String value, Duration timeout);
 }

@@ -25,7 +25,11 @@ public interface DigitalTwin {
     /** Returns an entity's name, which is public unless the entity was ever personal. See {@link CityEntity#name}. */
     default Optional<String> publicName(String id, String languageTag) {
         TwinReadModel readModel = readModel(CityServices.TWIN);
-        return readModel.now().entity(id).filter(entity -> !readModel.isPersonal(id)).map(entity -> entity.name(languageTag));
+        return readModel
+                .now()
+                .entity(id)
+                .filter(entity -> !readModel.isPersonal(id))
+                .map(entity -> entity.name(languageTag));
     }
 
     /**

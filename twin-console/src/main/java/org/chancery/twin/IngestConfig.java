@@ -28,7 +28,8 @@ public record IngestConfig(Broker broker, Duration skew, int capacity) {
 
         InvalidSettingsException(IllegalStateException cause) {
             super(
-                    "Cannot receive device messages: " + cause.getMessage() + ". No data was lost. Fix the settings and restart.",
+                    "Cannot receive device messages: " + cause.getMessage()
+                            + ". No data was lost. Fix the settings and restart.",
                     cause);
         }
     }

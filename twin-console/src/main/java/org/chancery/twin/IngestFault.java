@@ -11,7 +11,8 @@ import java.util.Map;
  * @param count the number of lost or rejected messages; faults of one kind are aggregated, and an overload loses none
  * @param details details such as the missing sequence numbers
  */
-public record IngestFault(String device, Kind kind, Instant at, long count, Map<String, String> details) implements TwinEvent {
+public record IngestFault(String device, Kind kind, Instant at, long count, Map<String, String> details)
+        implements TwinEvent {
 
     public enum Kind {
         GAP,

@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param sequence the sequence number of the message; under the device's second key, numbers start at 10,000,000,001,
  *     and so on
  */
-public record SensorReading(String device, String attribute, Instant at, Object value, long sequence, ReadingQuality quality)
+public record SensorReading(
+        String device, String attribute, Instant at, Object value, long sequence, ReadingQuality quality)
         implements TwinEvent {
 
     /** Returns the value if it is numeric. */

@@ -5,8 +5,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.twin.simulation.SimulationRunner;
 import org.chancery.twin.simulation.CitySimulation;
+import org.chancery.twin.simulation.SimulationRunner;
 
 /**
  * A running simulation of the {@link SyntheticCity} (ADR 0051). On the journal's leader, its devices report and receive
@@ -69,9 +69,11 @@ public final class SimulatedCity implements TrafficForecastService, AutoCloseabl
         return new SimulatedCity(CitySimulation.of(setup, new TwinConfig(directory, clock)), Optional.empty());
     }
 
-    static SimulatedCity start(Setup setup, TwinConfig config, TwinJournal journal, TwinReadModel readModel, IngestService ingest) {
+    static SimulatedCity start(
+            Setup setup, TwinConfig config, TwinJournal journal, TwinReadModel readModel, IngestService ingest) {
         CitySimulation simulation = CitySimulation.of(setup, config);
-        return new SimulatedCity(simulation, Optional.of(SimulationRunner.start(simulation, journal, readModel, ingest)));
+        return new SimulatedCity(
+                simulation, Optional.of(SimulationRunner.start(simulation, journal, readModel, ingest)));
     }
 
     /**

@@ -23,7 +23,13 @@ public record TwinConfig(
         NgsiService.NotificationPolicy notificationPolicy) {
 
     public TwinConfig(Path directory, Clock clock) {
-        this(directory, clock, IngestConfig.DEFAULT, ZoneId.of("Asia/Shanghai"), Optional.empty(), NgsiService.NotificationPolicy.NONE);
+        this(
+                directory,
+                clock,
+                IngestConfig.DEFAULT,
+                ZoneId.of("Asia/Shanghai"),
+                Optional.empty(),
+                NgsiService.NotificationPolicy.NONE);
     }
 
     public TwinConfig withIngest(IngestConfig newIngest) {

@@ -3,7 +3,13 @@ package org.chancery.twin;
 import java.util.Optional;
 
 /** A change to the twin's state. Immutable. */
-public sealed interface TwinEvent permits SensorReading, IngestFault, DeviceCommand, TwinEvent.EntityUpserted, TwinEvent.EntityRemoved, TwinEvent.DocumentStored {
+public sealed interface TwinEvent
+        permits SensorReading,
+                IngestFault,
+                DeviceCommand,
+                TwinEvent.EntityUpserted,
+                TwinEvent.EntityRemoved,
+                TwinEvent.DocumentStored {
 
     /** Creates an entity or replaces its description. Its readings are retained. */
     record EntityUpserted(CityEntity entity) implements TwinEvent {}

@@ -9,17 +9,17 @@ import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
+import org.chancery.twin.alerting.AlertRuleEngine;
 import org.chancery.twin.ingest.IngestPipeline;
 import org.chancery.twin.ngsi.NgsiContextBroker;
+import org.chancery.twin.projection.TwinJournalReplica;
 import org.chancery.twin.rdf.JenaKnowledgeGraph;
 import org.chancery.twin.register.GrantImporter;
-import org.chancery.twin.alerting.AlertRuleEngine;
-import org.chancery.twin.projection.TwinJournalReplica;
-import org.chancery.twin.workers.CityJobHandlers;
 import org.chancery.twin.workers.CaseArtifactResolver;
-import org.chancery.twin.workers.TwinReadHandler;
+import org.chancery.twin.workers.CityJobHandlers;
 import org.chancery.twin.workers.TwinJobHandler;
 import org.chancery.twin.workers.TwinJobWorker;
+import org.chancery.twin.workers.TwinReadHandler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,7 +78,12 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     private static IngestPipeline startIngest(TwinConfig config, CityServices services, TwinJournalReplica replica) {
         try {
             return IngestPipeline.open(
-                    config.ingest(), config.directory(), services.devices(), replica, replica.readModel(), config.clock());
+                    config.ingest(),
+                    config.directory(),
+                    services.devices(),
+                    replica,
+                    replica.readModel(),
+                    config.clock());
         } catch (IllegalStateException e) {
             throw new IngestConfig.InvalidSettingsException(e);
         }
@@ -92,7 +97,8 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     private List<TwinJobHandler> createHandlers(TwinConfig config, CityServices services) {
         TwinReadModel unfiltered = replica.readModel();
         List<TwinJobHandler> handlers = new ArrayList<>(List.of(new TwinReadHandler(replica::requireCurrentReadModel)));
-        handlers.addAll(new CityJobHandlers(replica, unfiltered, graph, ingest, forecasts(), config.clock()).createAll(services));
+        handlers.addAll(new CityJobHandlers(replica, unfiltered, graph, ingest, forecasts(), config.clock())
+                .createAll(services));
         return handlers;
     }
 

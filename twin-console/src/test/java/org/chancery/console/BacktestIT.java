@@ -15,8 +15,8 @@ import java.util.Set;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -64,7 +64,8 @@ class BacktestIT {
     private static String createDraft(ConsoleFixture console) {
         Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
         DraftService drafts = console.bean(Engine.class).workbench().drafts();
-        ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01"), 1);
+        ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(
+                drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01"), 1);
         String changed = drafts.files(analyst, first)
                 .texts()
                 .get("est.bpmn")

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.Application;
-import org.chancery.console.security.UserAccount;
 import org.chancery.console.security.AccountStore;
+import org.chancery.console.security.UserAccount;
 import org.chancery.engine.Actor.Role;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterAll;
@@ -63,7 +63,8 @@ class BehindProxyIT {
     @AfterAll
     static void close() {
         application.close();
-        assertThatThrownBy(() -> start("demo")).hasStackTraceContaining("lets anyone sign in with a published password");
+        assertThatThrownBy(() -> start("demo"))
+                .hasStackTraceContaining("lets anyone sign in with a published password");
     }
 
     @Test
@@ -92,7 +93,8 @@ class BehindProxyIT {
                         assertThat(cookie).startsWith("JSESSIONID").contains("Secure", "HttpOnly", "SameSite"));
         assertThat(secure.headers().firstValue("Strict-Transport-Security")).isPresent();
         assertThat(secure.headers().firstValue("Content-Security-Policy"))
-                .hasValueSatisfying(header -> assertThat(header).contains("connect-src 'self';", "frame-ancestors 'none'"));
+                .hasValueSatisfying(
+                        header -> assertThat(header).contains("connect-src 'self';", "frame-ancestors 'none'"));
         HttpResponse<String> log = get("/checkpoint", "X-Forwarded-Proto", "https");
         assertThat(log.headers().firstValue("Strict-Transport-Security"))
                 .hasValueSatisfying(
@@ -151,7 +153,8 @@ class BehindProxyIT {
         assertThat(get("/tile/0/999").statusCode()).isEqualTo(404);
     }
 
-    private static HttpResponse<String> getAuthenticated(String name, String password, String forwardedFor) throws Exception {
+    private static HttpResponse<String> getAuthenticated(String name, String password, String forwardedFor)
+            throws Exception {
         String credentials =
                 Base64.getEncoder().encodeToString((name + ':' + password).getBytes(StandardCharsets.UTF_8));
         return get(

@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.chancery.ledger.LedgerNode;
-import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.testkit.KeepInFastTier;
 import org.chancery.testkit.Requires;
@@ -151,7 +151,10 @@ class BusinessRegistrationBrowserIT {
         founder.navigate("case/" + number);
         Page bank = console.openAs("bank");
         claimFirstTask(bank);
-        new FormJsPage(bank).tick("未通过").choose("bankRejectGround", "身份核验未通过").submitUntil(bank.locator(".notice-done"));
+        new FormJsPage(bank)
+                .tick("未通过")
+                .choose("bankRejectGround", "身份核验未通过")
+                .submitUntil(bank.locator(".notice-done"));
 
         // the bank's remedy task opens immediately, alongside the five pending tasks
         assertThat(founder.locator(".tokens")).containsText("补办银行开户");
@@ -163,8 +166,8 @@ class BusinessRegistrationBrowserIT {
             assertThat(clerk.locator(".task-list a")).hasCount(1); // none sees the bank's work
             new FormJsPage(clerk).tick("通过").submit();
         });
-        clerks.forEach(
-                clerk -> BrowserRetry.awaitOrRetry(clerk, () -> new FormJsPage(clerk).submit(), clerk.locator(".notice-done")));
+        clerks.forEach(clerk ->
+                BrowserRetry.awaitOrRetry(clerk, () -> new FormJsPage(clerk).submit(), clerk.locator(".notice-done")));
         assertThat(founder.locator(".case-head .tag")).hasText("部分准予许可");
         assertThat(founder.locator(".tokens li")).hasText(new String[] {"补办银行开户"});
 

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.AlertService.Alert;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.CityCase;
+import org.chancery.engine.CityServices;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
@@ -135,7 +135,8 @@ abstract class CityDashboardFixture {
         String district = city.districtOf(StagedCityFixture.SIGNAL);
         city.reportSmog(district);
         CityCaseService cityCases = city.services().cityCases();
-        cityCases.open(CityServices.TWIN, "cte", Map.of(CityCaseService.SUBJECT, district, "rule", "pollution"), "smog");
+        cityCases.open(
+                CityServices.TWIN, "cte", Map.of(CityCaseService.SUBJECT, district, "rule", "pollution"), "smog");
         return await().atMost(TIMEOUT)
                 .until(
                         () -> cityCases.cases(CityServices.TWIN, Optional.empty()).stream()

@@ -29,13 +29,13 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.AlertService;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
-import org.chancery.engine.UserTaskService;
 import org.chancery.engine.TextHash;
+import org.chancery.engine.UserTaskService;
 import org.chancery.testkit.Suite;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TrafficForecastService;
-import org.chancery.twin.SyntheticCity;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.SyntheticCity;
+import org.chancery.twin.TrafficForecastService;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -120,8 +120,10 @@ class CityDashboardIT extends CityDashboardFixture {
         page.locator("[data-alert='" + jam.id() + "']").press("Enter");
         assertThat(page.locator("#city-evidence")).containsText(jam.evidence());
         assertThat(page.locator("#city-evidence city-chart svg")).isVisible();
-        KeyboardDriver keys =
-                new KeyboardDriver(page).press("Control+Alt+F").tabTo("#city-act-silence").press("Enter");
+        KeyboardDriver keys = new KeyboardDriver(page)
+                .press("Control+Alt+F")
+                .tabTo("#city-act-silence")
+                .press("Enter");
         assertThat(page.locator("#city-span")).isFocused();
         keys.press("ArrowDown").enter("#city-confirm", ".city-acts .notice-problem");
         assertThat(page.locator("#city-reason")).isFocused();
@@ -164,7 +166,9 @@ class CityDashboardIT extends CityDashboardFixture {
         String before = loginTicket(page);
         city.advanceClock(Duration.ofSeconds(61));
         page.locator("city-stage").evaluate("stage => stage.stayed -= 61_000");
-        await().pollInSameThread().atMost(TIMEOUT).until(() -> !loginTicket(page).equals(before));
+        await().pollInSameThread()
+                .atMost(TIMEOUT)
+                .until(() -> !loginTicket(page).equals(before));
         page.keyboard().press("Escape");
         assertThat(page.locator(".masthead-right")).isVisible();
     }
@@ -182,16 +186,26 @@ class CityDashboardIT extends CityDashboardFixture {
                 .alerts()
                 .raise(
                         CityServices.TWIN,
-                        new AlertService.Breach("complaint", meter, List.of(meter), 3, 1, 0, jam.evidence(), "iot", meter));
+                        new AlertService.Breach(
+                                "complaint", meter, List.of(meter), 3, 1, 0, jam.evidence(), "iot", meter));
         page.locator(".city-panel [data-alert='" + id + "']").press("Enter");
 
         performAction(page, "acknowledge", () -> {});
         assertThat(page.locator(".city-panel .city-tags")).containsText("Acknowledged");
         assertThat(page.locator("#city-act-acknowledge")).hasCount(0);
-        performAction(page, "assign", () -> page.locator("#city-person").selectOption(new SelectOption().setLabel("Song Yan")));
+        performAction(
+                page,
+                "assign",
+                () -> page.locator("#city-person").selectOption(new SelectOption().setLabel("Song Yan")));
         assertThat(page.locator(".city-panel")).containsText(Pattern.compile("Assigned to\\s*Song Yan"));
-        Actor song = console.bean(AccountStore.class).findByUsername("city").orElseThrow().actor();
-        Actor ye = console.bean(AccountStore.class).findByUsername("city2").orElseThrow().actor();
+        Actor song = console.bean(AccountStore.class)
+                .findByUsername("city")
+                .orElseThrow()
+                .actor();
+        Actor ye = console.bean(AccountStore.class)
+                .findByUsername("city2")
+                .orElseThrow()
+                .actor();
         city.services().alerts().assign(song, id, ye.personId(), "It is in your district");
         assertThat(page.locator("#city-calls")).containsText("Needs you");
         assertThat(page.locator(".city-panel"))
@@ -250,7 +264,8 @@ class CityDashboardIT extends CityDashboardFixture {
     private void checkRegisteredCompanyAppearsAtAddress() {
         String number = RegistrationCaseFixture.submit(console, RegistrationCaseFixture.COMPANY);
         RegistrationCaseFixture.complete(console, "registrar", number, Map.of("registrarDecision", "grant"));
-        RegistrationCaseFixture.APPROVALS.forEach((person, values) -> RegistrationCaseFixture.complete(console, person, number, values));
+        RegistrationCaseFixture.APPROVALS.forEach(
+                (person, values) -> RegistrationCaseFixture.complete(console, person, number, values));
 
         Page page = openOperatorPage("city");
         assertThat(page.locator("#city-figure-speed")).containsText(Pattern.compile("\\d+.km/h\\s*[1-9]\\d* jammed"));
@@ -274,11 +289,13 @@ class CityDashboardIT extends CityDashboardFixture {
                 .pollInterval(Duration.ofMillis(500))
                 .atMost(TIMEOUT)
                 .until(() -> fetchLayer(apiClient, "analyst", "traffic").text().contains("highest"));
-        assertThat(JSON.readTree(fetchLayer(apiClient, "analyst", "traffic?at=" + calm).text())
+        assertThat(JSON.readTree(fetchLayer(apiClient, "analyst", "traffic?at=" + calm)
+                                .text())
                         .findValuesAsString("grade"))
                 .contains("low")
                 .doesNotContain("highest");
-        assertThat(JSON.readTree(fetchLayer(apiClient, "auditor", "cases").text()).findValuesAsString("id"))
+        assertThat(JSON.readTree(fetchLayer(apiClient, "auditor", "cases").text())
+                        .findValuesAsString("id"))
                 .contains(jam.caseNumber().orElseThrow());
 
         Set<String> households = city.ofType(CityVocabulary.METER)
@@ -336,7 +353,9 @@ class CityDashboardIT extends CityDashboardFixture {
         String number = stuck.caseNumber().orElseThrow();
         UserTaskService tasks = console.bean(Engine.class).tasks();
         List<UserTaskService.Task> open = await().atMost(TIMEOUT)
-                .until(() -> tasks.inbox(RegistrationCaseFixture.actor(console, "inspector"), number), all -> !all.isEmpty());
+                .until(
+                        () -> tasks.inbox(RegistrationCaseFixture.actor(console, "inspector"), number),
+                        all -> !all.isEmpty());
 
         Page page = openAs("inspector", "en");
         navigateInApp(page, "inbox?task=" + open.getFirst().id());
@@ -352,17 +371,22 @@ class CityDashboardIT extends CityDashboardFixture {
         assertThat(openAs("founder", "en").request().get(file).status()).isEqualTo(404);
         opened.forEach(Page::close);
 
-        RegistrationCaseFixture.complete(console, "inspector", number, Map.of("finding", "repaired", "report", "A new meter"));
+        RegistrationCaseFixture.complete(
+                console, "inspector", number, Map.of("finding", "repaired", "report", "A new meter"));
         city.advanceClock(Duration.ofMinutes(61));
         for (int minute = 0; minute < 6; minute++) {
             city.advanceClock(Duration.ofMinutes(1));
             city.report(0, 1);
         }
         await().atMost(TIMEOUT)
-                .until(() ->
-                        city.services().alerts().get(CityServices.TWIN, stuck.id()).state() == AlertService.State.CLEARED);
+                .until(() -> city.services()
+                                .alerts()
+                                .get(CityServices.TWIN, stuck.id())
+                                .state()
+                        == AlertService.State.CLEARED);
         city.advanceClock(Duration.ofMinutes(3)); // the case checks the readings after 70 minutes
-        await().atMost(TIMEOUT).until(() -> !city.services().cityCases().effects(1).isEmpty());
+        await().atMost(TIMEOUT)
+                .until(() -> !city.services().cityCases().effects(1).isEmpty());
         Page anonymous = console.openAnonymous("en", ColorScheme.LIGHT, 1280, 800);
         opened.add(anonymous);
         anonymous.navigate("city/effects");
@@ -398,9 +422,10 @@ class CityDashboardIT extends CityDashboardFixture {
     }
 
     private static APIResponse fetchLayer(Page apiClient, String person, String name) {
-        String secret =
-                Base64.getEncoder().encodeToString((person + ":" + ConsoleFixture.PASSWORD).getBytes(StandardCharsets.UTF_8));
-        return apiClient.request()
+        String secret = Base64.getEncoder()
+                .encodeToString((person + ":" + ConsoleFixture.PASSWORD).getBytes(StandardCharsets.UTF_8));
+        return apiClient
+                .request()
                 .get("api/city/layers/" + name, RequestOptions.create().setHeader("Authorization", "Basic " + secret));
     }
 }

@@ -11,8 +11,8 @@ import org.chancery.console.security.AccountStore;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CityCaseService.CityCase;
 import org.chancery.testkit.Suite;
-import org.chancery.twin.SyntheticCity;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.SyntheticCity;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class CityScreenshotsIT extends CityDashboardFixture {
 
     /** One colour scheme per language, so that both schemes are covered. */
-    private static final Map<String, ColorScheme> COLOR_SCHEMES = Map.of("en", ColorScheme.DARK, "zh-CN", ColorScheme.LIGHT);
+    private static final Map<String, ColorScheme> COLOR_SCHEMES =
+            Map.of("en", ColorScheme.DARK, "zh-CN", ColorScheme.LIGHT);
 
     private static final String DRAWN = """
             async () => {
@@ -48,8 +49,10 @@ class CityScreenshotsIT extends CityDashboardFixture {
                         .id(),
                 4);
         city.advanceClock(Duration.ofMinutes(1));
-        Actor colleague =
-                console.bean(AccountStore.class).findByUsername("city2").orElseThrow().actor();
+        Actor colleague = console.bean(AccountStore.class)
+                .findByUsername("city2")
+                .orElseThrow()
+                .actor();
         city.services().alerts().escalate(colleague, jam.id(), "K3 +12 min, K7 +15 min");
     }
 

@@ -193,7 +193,8 @@ class ClusterIT {
         List<Integer> standbys = leadership.standbys();
         int node = standbys.getFirst();
         String part = "--b\r\nContent-Disposition: form-data; name=\"%1$s\"; filename=\"%1$s\"\r\n\r\n%2$s\r\n";
-        String model = part.formatted("polled.bpmn", ExternalTaskClientsIT.BPMN) + part.formatted("polled.form", ExternalTaskClientsIT.FORM)
+        String model = part.formatted("polled.bpmn", ExternalTaskClientsIT.BPMN)
+                + part.formatted("polled.form", ExternalTaskClientsIT.FORM)
                 + "--b\r\nContent-Disposition: form-data; name=\"deployment-name\"\r\n\r\npay\r\n--b--\r\n";
         sendWithRetry(rest(node, "analyst", "/deployment/create")
                 .header("Content-Type", "multipart/form-data; boundary=b")
@@ -368,7 +369,8 @@ class ClusterIT {
      * Runs {@code ./chancery nodes} as the second administrator against node 1, asserts success and returns the output.
      */
     private static String runNodesCommand(String... arguments) {
-        CommandRun run = CommandRun.nodes(cluster.address(1, "").toString(), "admin2", ConsoleFixture.PASSWORD, arguments);
+        CommandRun run =
+                CommandRun.nodes(cluster.address(1, "").toString(), "admin2", ConsoleFixture.PASSWORD, arguments);
         assertThat(run.exit()).as(run.text()).isZero();
         return run.text();
     }

@@ -26,7 +26,8 @@ record ClusterLeadershipFixture(LocalClusterFixture cluster, HttpClient http) {
             assertThat(System.nanoTime()).as("time spent on elections").isLessThan(end);
             cluster.signal(leader, "STOP");
             try {
-                System.out.println("ClusterIT: node " + awaitLeaderAmong(otherNodes(leader)) + " leads after node " + leader);
+                System.out.println(
+                        "ClusterIT: node " + awaitLeaderAmong(otherNodes(leader)) + " leads after node " + leader);
             } finally {
                 cluster.signal(leader, "CONT");
             }
@@ -49,7 +50,9 @@ record ClusterLeadershipFixture(LocalClusterFixture cluster, HttpClient http) {
             boolean ready = true;
             for (int node : nodes) {
                 ready &= getActuator(node, "health/readiness").statusCode() == 200;
-                if (LEADER_METRIC.matcher(getActuator(node, "prometheus").body()).find()) {
+                if (LEADER_METRIC
+                        .matcher(getActuator(node, "prometheus").body())
+                        .find()) {
                     leaders.add(node);
                 }
             }

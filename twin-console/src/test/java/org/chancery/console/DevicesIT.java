@@ -29,12 +29,12 @@ import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
+import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.DeviceUplink;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinNode;
-import org.chancery.twin.DeviceUplink;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,12 +72,14 @@ class DevicesIT {
         }
         twin.journal()
                 .append(List.of(
-                        new TwinEvent.EntityUpserted(CityEntity.of(CityVocabulary.LAMP, "17").withName("路灯17", "Lamp 17")),
+                        new TwinEvent.EntityUpserted(
+                                CityEntity.of(CityVocabulary.LAMP, "17").withName("路灯17", "Lamp 17")),
                         new TwinEvent.EntityUpserted(CityEntity.of(CityVocabulary.METER, "flat-3")
                                 .withName("3号住宅电表", "Meter of flat 3")
                                 .withProperty(CityVocabulary.PERSONAL, true))));
         Clock clock = console.bean(Clock.class);
-        try (DeviceUplink uplink = twin.ingest().connectGateway(RegistrationCaseFixture.actor(console, "admin"), "cabinet", List.of(LAMP), clock)) {
+        try (DeviceUplink uplink = twin.ingest()
+                .connectGateway(RegistrationCaseFixture.actor(console, "admin"), "cabinet", List.of(LAMP), clock)) {
             Instant now = clock.instant();
             uplink.report(List.of(
                     new DeviceUplink.Report(LAMP, now, Map.of(CityVocabulary.POWER, 0.15)),
@@ -180,12 +182,14 @@ class DevicesIT {
         second.getByText("查看").click();
         assertThat(second.locator(".erasure-decision")).containsText("第 1 任住户");
         screens.check(second, "households-decide", "zh-CN");
-        assertThat(cityServices.households().findKey(CityServices.TWIN, METER, 1)).isPresent();
+        assertThat(cityServices.households().findKey(CityServices.TWIN, METER, 1))
+                .isPresent();
         button(second, "永久删除").click();
         Locator link = second.locator(".erasure-decision a[download]");
         Path certificate = second.waitForDownload(link::click).path();
 
-        assertThat(cityServices.households().findKey(CityServices.TWIN, METER, 1)).isEmpty();
+        assertThat(cityServices.households().findKey(CityServices.TWIN, METER, 1))
+                .isEmpty();
         assertThat(runVerify(certificate))
                 .startsWith("VALID")
                 .contains("CERTIFICATE OF ERASURE: what the device " + METER + " reported of its household no. 1");

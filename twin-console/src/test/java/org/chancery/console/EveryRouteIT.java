@@ -51,14 +51,19 @@ class EveryRouteIT {
                 new RouteCheck(ANONYMOUS, "login", "", ".demo"),
                 new RouteCheck(ANONYMOUS, "verify", "", ".drop"),
                 new RouteCheck(ANONYMOUS, "ratings", "", ROW),
-                new RouteCheck(ANONYMOUS, "city/effects", "", ".effects .empty"), // the city is disabled here; see CityDashboardIT
+                new RouteCheck(
+                        ANONYMOUS,
+                        "city/effects",
+                        "",
+                        ".effects .empty"), // the city is disabled here; see CityDashboardIT
                 new RouteCheck("founder", "apply", "", ".services a"),
                 new RouteCheck("founder", "apply/form", "/est", "chancery-form form"),
                 new RouteCheck("founder", "applied", "/" + sample.examined, ".confirmation"),
                 new RouteCheck("founder", "notices", "", ".told li"),
                 new RouteCheck("founder", "case", "/" + sample.registered, DIAGRAM),
                 new RouteCheck("registrar", "", "", ".task-list a"),
-                new RouteCheck("registrar", "inbox", "?task=" + sample.task, ".task-panel:has(chancery-form form) " + DIAGRAM),
+                new RouteCheck(
+                        "registrar", "inbox", "?task=" + sample.task, ".task-panel:has(chancery-form form) " + DIAGRAM),
                 new RouteCheck("registrar", "mentions", "", ".mentions li"),
                 new RouteCheck("registrar", "account", "", ROW),
                 new RouteCheck("supervisor", "cases", "", ROW),

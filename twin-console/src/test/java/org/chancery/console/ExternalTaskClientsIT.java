@@ -24,8 +24,8 @@ import org.camunda.bpm.client.interceptor.auth.BasicAuthProvider;
 import org.camunda.bpm.client.task.ExternalTask;
 import org.camunda.bpm.client.task.ExternalTaskService;
 import org.chancery.Application;
-import org.chancery.console.security.UserAccount;
 import org.chancery.console.security.AccountStore;
+import org.chancery.console.security.UserAccount;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.LoginService;
@@ -99,7 +99,8 @@ class ExternalTaskClientsIT {
         engine = application.getBean(Engine.class);
         rest = "http://localhost:" + application.getEnvironment().getProperty("local.server.port") + "/engine-rest";
         String hash = application.getBean(PasswordEncoder.class).encode(ConsoleFixture.PASSWORD);
-        UserAccount worker = new UserAccount("payer", hash, "p-payer", Map.of(), "it", Set.of(), Set.of("it-worker"), true);
+        UserAccount worker =
+                new UserAccount("payer", hash, "p-payer", Map.of(), "it", Set.of(), Set.of("it-worker"), true);
         application.getBean(AccountStore.class).put(List.of(worker));
         ConsoleFixture.awaitWritable(engine);
     }
@@ -148,7 +149,8 @@ class ExternalTaskClientsIT {
     @Test
     @Requires(Tool.NODE)
     void theClientForJavaScript() throws Exception {
-        try (NodeJsProcess worker = new NodeJsProcess("worker.js", rest, "payer", ConsoleFixture.PASSWORD, "it-script")) {
+        try (NodeJsProcess worker =
+                new NodeJsProcess("worker.js", rest, "payer", ConsoleFixture.PASSWORD, "it-script")) {
             runBothCases("script");
             assertThat(worker.readOutput().strip()).isEqualTo("refused 403");
         }
@@ -167,7 +169,9 @@ class ExternalTaskClientsIT {
                 assertThat(entry.network()).isEqualTo("127.0.0.1");
             });
             assertThat(loginEntries("officer")).allMatch(entry -> entry.outcome() == LoginService.Outcome.REFUSED);
-            assertThat(loginEntries("officer").stream().mapToLong(LoginService.Entry::times).sum())
+            assertThat(loginEntries("officer").stream()
+                            .mapToLong(LoginService.Entry::times)
+                            .sum())
                     .isEqualTo(3);
         });
     }
@@ -223,7 +227,11 @@ class ExternalTaskClientsIT {
     }
 
     private static Actor actor(String name) {
-        return application.getBean(AccountStore.class).findByUsername(name).orElseThrow().actor();
+        return application
+                .getBean(AccountStore.class)
+                .findByUsername(name)
+                .orElseThrow()
+                .actor();
     }
 
     private static JsonNode read(String path) throws Exception {

@@ -20,8 +20,8 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.WitnessLauncher;
-import org.chancery.engine.Engine;
 import org.chancery.engine.CaseCertificationService;
+import org.chancery.engine.Engine;
 import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.ledger.witness.Witness;
@@ -106,7 +106,9 @@ class ExternalWitnessIT {
     }
 
     private static CaseCertificationService.Certification certification() {
-        return console.bean(Engine.class).certifications().get(RegistrationCaseFixture.actor(console, "auditor"), ended.number());
+        return console.bean(Engine.class)
+                .certifications()
+                .get(RegistrationCaseFixture.actor(console, "auditor"), ended.number());
     }
 
     /**
@@ -164,7 +166,8 @@ class ExternalWitnessIT {
     @Test
     void witnessFromOutsideChecksEveryCaseOnItsModel() throws Exception {
         long recorded = console.bean(Engine.class).ledger().head().size();
-        await(() -> console.bean(Engine.class).ledger().publishedCheckpoint().head().size() >= recorded);
+        await(() ->
+                console.bean(Engine.class).ledger().publishedCheckpoint().head().size() >= recorded);
         Outcome outcome = runJava(
                 WitnessLauncher.class,
                 "--org",
@@ -209,7 +212,12 @@ class ExternalWitnessIT {
     /** Acts as a third party: lists the statements, fetches one with its findings, and runs the verify command. */
     @Test
     void nodesOwnStatementsAreServedAndVerified() throws Exception {
-        await(() -> console.bean(Engine.class).ledger().witnesses().conformanceStatements().size() >= 2);
+        await(() -> console.bean(Engine.class)
+                        .ledger()
+                        .witnesses()
+                        .conformanceStatements()
+                        .size()
+                >= 2);
         String all = text("api/ledger/lawfulness");
         Matcher note = Pattern.compile("\"note\":\"/(lawfulness/[0-9a-f]{8})\"").matcher(all);
         Matcher list =

@@ -60,7 +60,8 @@ record FlattenedXml(Map<String, String> facts) {
             }
             List<String> siblingIds = kinds.computeIfAbsent(name(child), kind -> new ArrayList<>());
             String id = child instanceof Element element ? element.getAttribute("id") : "";
-            String step = name(child) + (id.isEmpty() || siblingIds.contains(id) ? "[" + siblingIds.size() + "]" : "#" + id);
+            String step =
+                    name(child) + (id.isEmpty() || siblingIds.contains(id) ? "[" + siblingIds.size() + "]" : "#" + id);
             siblingIds.add(id);
             if (!text.toString().isBlank()) {
                 facts.put(path + "/" + step + " after", text.toString().strip());

@@ -20,8 +20,8 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.UserTaskService;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -64,8 +64,9 @@ class InboxBrowserIT {
     private static String submit(String company, Map<String, Object> overrides) {
         Map<String, Object> form = new HashMap<>(RegistrationCaseFixture.application(company));
         form.putAll(overrides);
-        return RETRY.call(() ->
-                console.bean(Engine.class).cases().start(RegistrationCaseFixture.actor(console, "founder"), "est", form, company));
+        return RETRY.call(() -> console.bean(Engine.class)
+                .cases()
+                .start(RegistrationCaseFixture.actor(console, "founder"), "est", form, company));
     }
 
     @AfterAll
@@ -176,7 +177,9 @@ class InboxBrowserIT {
         RETRY.run(() -> console.bean(Engine.class)
                 .backOffice()
                 .organisation()
-                .enrol(List.of(RegistrationCaseFixture.actor(console, "registrar"), RegistrationCaseFixture.actor(console, "registrar2"))));
+                .enrol(List.of(
+                        RegistrationCaseFixture.actor(console, "registrar"),
+                        RegistrationCaseFixture.actor(console, "registrar2"))));
         Page supervisor = console.openAs("supervisor", "en", ColorScheme.LIGHT, 1280, 800);
         supervisor.navigate("inbox?show=groups");
         supervisor.locator("#pick-all").check();
@@ -201,7 +204,8 @@ class InboxBrowserIT {
         screens.check(supervisor, "inbox-bulk", "en");
 
         supervisor.locator("#bulk-undo").click();
-        BrowserRetry.awaitOrRetry(supervisor, go::click, supervisor.locator("#bulk-result:has-text('1 done, 0 refused')"));
+        BrowserRetry.awaitOrRetry(
+                supervisor, go::click, supervisor.locator("#bulk-result:has-text('1 done, 0 refused')"));
         supervisor.locator("#bulk-close").click();
         assertThat(supervisor.locator(".bulk-bar label")).hasText("Select all 3 that match");
         assertThat(supervisor.locator(".task-list .task-holder"))

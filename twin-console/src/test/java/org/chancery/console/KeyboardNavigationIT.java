@@ -55,7 +55,8 @@ class KeyboardNavigationIT {
             appointSubstitute();
 
             UserTaskService tasks = console.bean(Engine.class).tasks();
-            String colleague = RegistrationCaseFixture.actor(console, "registrar2").personId();
+            String colleague =
+                    RegistrationCaseFixture.actor(console, "registrar2").personId();
             assertThat(tasks.inbox(RegistrationCaseFixture.actor(console, "registrar2")))
                     .hasSize(2)
                     .allSatisfy(task -> assertThat(task.assignee()).contains(colleague));

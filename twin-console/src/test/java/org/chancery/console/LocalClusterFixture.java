@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.chancery.Application;
 import org.chancery.ClusterCommand;
-import org.chancery.console.security.UserAccount;
 import org.chancery.console.security.AccountStore;
+import org.chancery.console.security.UserAccount;
 import org.chancery.ledger.ClusterSetup;
 
 /** Runs {@code ./chancery cluster N} as a user would: separate processes on consecutive ports. */
@@ -62,13 +62,15 @@ final class LocalClusterFixture implements AutoCloseable {
      * their accounts.
      */
     private void addWorker(int nodes) {
-        await("the founding").atMost(Duration.ofMinutes(5)).until(() -> ClusterSetup.isNode(node(1)) || !cluster.isAlive());
+        await("the founding")
+                .atMost(Duration.ofMinutes(5))
+                .until(() -> ClusterSetup.isNode(node(1)) || !cluster.isAlive());
         for (int node = 1; node <= nodes; node++) {
             AccountStore accounts = new AccountStore(node(node));
             accounts.findByUsername("founder")
                     .map(UserAccount::passwordHash)
-                    .map(hash ->
-                            new UserAccount(WORKER, hash, "p-payer", Map.of(), "it", Set.of(), Set.of("it-worker"), true))
+                    .map(hash -> new UserAccount(
+                            WORKER, hash, "p-payer", Map.of(), "it", Set.of(), Set.of("it-worker"), true))
                     .ifPresent(worker -> accounts.put(List.of(worker)));
         }
     }

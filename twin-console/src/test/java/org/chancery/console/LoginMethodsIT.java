@@ -26,16 +26,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.chancery.Application;
-import org.chancery.console.security.UserAccount;
 import org.chancery.console.security.AccountStore;
 import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.UserAccount;
 import org.chancery.engine.Actor;
-import org.chancery.engine.OrganisationService;
 import org.chancery.engine.Engine;
-import org.chancery.engine.LoginService.Entry;
-import org.chancery.engine.LoginService.Outcome;
-import org.chancery.engine.LoginService.NodeEntry;
 import org.chancery.engine.LoginService.AuthMethod;
+import org.chancery.engine.LoginService.Entry;
+import org.chancery.engine.LoginService.NodeEntry;
+import org.chancery.engine.LoginService.Outcome;
+import org.chancery.engine.OrganisationService;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -79,7 +79,8 @@ class LoginMethodsIT {
                 SETTING + "issuer=" + issuer,
                 SETTING + "name=Keycloak",
                 SETTING + "client-id=chancery",
-                SETTING + "client-secret-file=" + Files.writeString(directory.resolve("secret"), "only for this test\n"),
+                SETTING + "client-secret-file="
+                        + Files.writeString(directory.resolve("secret"), "only for this test\n"),
                 SETTING + "grants[0].when=realm:clerk",
                 SETTING + "grants[0].roles=CLERK",
                 SETTING + "grants[1].when=group:/amr",
@@ -88,7 +89,8 @@ class LoginMethodsIT {
                 SETTING + "grants[2].when=client:audit",
                 SETTING + "grants[2].roles=AUDITOR",
                 SETTING + "grants[2].organisation=audit");
-        console = ConsoleFixture.connectTo(application.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
+        console = ConsoleFixture.connectTo(
+                application.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
         ConsoleFixture.awaitWritable(application.getBean(Engine.class));
     }
 
@@ -132,8 +134,10 @@ class LoginMethodsIT {
         String aygul = awaitLoginEntry(AuthMethod.PROVIDER, Outcome.SIGNED_IN).person();
         assertThat(application.getBean(AccountStore.class).findByPersonId(aygul).map(UserAccount::actor))
                 .contains(new Actor(aygul, "amr", Set.of(Actor.Role.CLERK), Set.of("amr")));
-        assertThat(application.getBean(DisplayNameResolver.class).name(aygul, Locale.CHINA)).contains("Aygul Tursun");
-        OrganisationService organisation = application.getBean(Engine.class).backOffice().organisation();
+        assertThat(application.getBean(DisplayNameResolver.class).name(aygul, Locale.CHINA))
+                .contains("Aygul Tursun");
+        OrganisationService organisation =
+                application.getBean(Engine.class).backOffice().organisation();
         await("her place on the list of staff")
                 .atMost(Duration.ofMillis((long) BrowserRetry.TIMEOUT_MILLIS))
                 .until(() -> organisation.chart(actor("admin")).toString().contains(aygul));
@@ -238,7 +242,10 @@ class LoginMethodsIT {
         Page passwordSession = console.openAs("auditor");
         passwordSession.navigate("account");
         assertThat(passwordSession.locator("#sessions tbody tr")).hasCount(2);
-        BrowserRetry.until(passwordSession, () -> passwordSession.getByLabel("移除办公电脑").click(), passwordSession.getByText("您还没有通行密钥"));
+        BrowserRetry.until(
+                passwordSession,
+                () -> passwordSession.getByLabel("移除办公电脑").click(),
+                passwordSession.getByText("您还没有通行密钥"));
         assertSignedOut(page);
         awaitLoginEntry(AuthMethod.PASSKEY, Outcome.ENDED);
         passwordSession.reload();
@@ -306,7 +313,11 @@ class LoginMethodsIT {
     }
 
     private static Actor actor(String name) {
-        return application.getBean(AccountStore.class).findByUsername(name).orElseThrow().actor();
+        return application
+                .getBean(AccountStore.class)
+                .findByUsername(name)
+                .orElseThrow()
+                .actor();
     }
 
     /** Waits until the ledger has such an entry. */

@@ -21,15 +21,15 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineNode;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseCertificationService.State;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineNode;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.LedgerNode;
-import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.WitnessProcess;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.CaseCertificateVerifier;
@@ -98,9 +98,11 @@ class MaliciousLeaderIT {
                 Map.of("registrarDecision", "refuse", "refusalGround", "art-20", "registrarNote", "住所证明与申请不符"));
     }
 
-    private static CaseCertificationService.Certification await(String number, Predicate<CaseCertificationService.Certification> wanted) {
+    private static CaseCertificationService.Certification await(
+            String number, Predicate<CaseCertificationService.Certification> wanted) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        CaseCertificationService.Certification certification = engine.certifications().get(auditor, number);
+        CaseCertificationService.Certification certification =
+                engine.certifications().get(auditor, number);
         while (!wanted.test(certification)) {
             assertThat(System.nanoTime())
                     .as("time spent on waiting, last seen: " + certification)
@@ -123,7 +125,8 @@ class MaliciousLeaderIT {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         List<List<String>> each = reasons(element);
         while (each.size() < 2
-                || each.stream().anyMatch(statement -> statement.stream().noneMatch(reason -> reason.contains(awaited)))) {
+                || each.stream()
+                        .anyMatch(statement -> statement.stream().noneMatch(reason -> reason.contains(awaited)))) {
             assertThat(System.nanoTime())
                     .as("time spent on waiting, last seen: " + each)
                     .isLessThan(end);
@@ -217,14 +220,16 @@ class MaliciousLeaderIT {
         page.locator("[data-seal=DEVIATED]").waitFor();
         assertThat(page.locator(".finding")).not().hasCount(0);
         assertThat(page.locator(".witnessed .mark-found")).hasCount(2);
-        assertThat(page.locator(".findings + .witnessed")) // placed below, so that new signatures do not shift the input fields
+        assertThat(page.locator(
+                        ".findings + .witnessed")) // placed below, so that new signatures do not shift the input fields
                 .containsText("deviations found: ");
         screens.check(page, "seal-skipped", "en");
         assertNoPageProblems();
 
         approveInAllDepartments(number);
         assertThat(engine.cases().view(auditor, number).summary().ended()).isPresent();
-        CaseCertificationService.Certification certification = await(number, now -> now.status().signatures().size() == 2);
+        CaseCertificationService.Certification certification =
+                await(number, now -> now.status().signatures().size() == 2);
         assertThat(certification.state()).isEqualTo(State.DEVIATED);
         assertThat(certification.status().isCertified()).isFalse();
         assertThat(certification.status().signatures())
@@ -238,7 +243,10 @@ class MaliciousLeaderIT {
         assertThat(end.locator("[data-seal=DEVIATED]")).containsText("不能存证");
         assertThat(end.locator(".witnessed .mark-found")).hasCount(2);
         screens.check(end, "seal-skipped-end", "zh-CN");
-        byte[] file = engine.certifications().certificates(auditor, number).orElseThrow().getBytes(StandardCharsets.UTF_8);
+        byte[] file = engine.certifications()
+                .certificates(auditor, number)
+                .orElseThrow()
+                .getBytes(StandardCharsets.UTF_8);
         CertificationPolicy policy = CertificationPolicy.parse(Files.readString(data.resolve("sealing.policy")));
         assertThat(new CaseCertificateVerifier(policy).verify(file))
                 .isInstanceOfSatisfying(
@@ -357,7 +365,8 @@ class MaliciousLeaderIT {
                     .findFirst()
                     .orElseThrow();
             if (i > 1) {
-                page.locator(".finding .ground:has-text('" + justification + "')").waitFor();
+                page.locator(".finding .ground:has-text('" + justification + "')")
+                        .waitFor();
                 Locator other = page.locator(".finding:has(textarea):not(:has(.ground)) textarea")
                         .first();
                 other.click();

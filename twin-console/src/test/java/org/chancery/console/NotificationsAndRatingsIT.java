@@ -107,7 +107,8 @@ class NotificationsAndRatingsIT {
         assertThat(founder.locator(".contact .notice-problem")).containsText("无法向该地址发送通知");
         founder.locator("#contact-mail").fill(ADDRESS);
         press(founder, "发送验证码", founder.locator("#code-mail"));
-        assertThat(mail.waitForIncomingEmail((long) BrowserRetry.TIMEOUT_MILLIS, 1)).isTrue();
+        assertThat(mail.waitForIncomingEmail((long) BrowserRetry.TIMEOUT_MILLIS, 1))
+                .isTrue();
         String codeMail = mail.getReceivedMessages()[0].getContent().toString();
         assertThat(codeMail).doesNotContain(number);
         mail.purgeEmailFromAllMailboxes();

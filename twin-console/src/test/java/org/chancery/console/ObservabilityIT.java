@@ -176,14 +176,16 @@ class ObservabilityIT {
     void metricsMatchTheDocumentation() throws Exception {
         submit("乌鲁木齐白杨软件有限公司");
         await("a request is counted, which it is after its answer", () -> {
-            String scraped = get("/actuator/prometheus", "Authorization", token()).body();
+            String scraped =
+                    get("/actuator/prometheus", "Authorization", token()).body();
             return scraped.contains("http_server_requests_seconds");
         });
         String metrics = get("/actuator/prometheus", "Authorization", token()).body();
         Set<String> exported = findAll("(?m)^# TYPE (chancery_\\w+) ", metrics);
         exported.removeIf(name -> name.endsWith("_max") && exported.contains(name.replaceAll("_max$", "")));
         assertThat(exported)
-                .isEqualTo(findAll("(?m)^\\| `(chancery_\\w+)", Files.readString(Path.of("../docs/reference/metrics.md"))));
+                .isEqualTo(findAll(
+                        "(?m)^\\| `(chancery_\\w+)", Files.readString(Path.of("../docs/reference/metrics.md"))));
         assertThat(metrics).contains("jvm_memory_used_bytes", "process_cpu_usage", "http_server_requests_seconds");
         assertThat(metricValue("chancery_leader")).isEqualTo(1);
         assertThat(metricValue("chancery_commit_seconds_count")).isPositive();
@@ -271,8 +273,12 @@ class ObservabilityIT {
         AccountStore accounts = application.getBean(AccountStore.class);
         Actor founder = accounts.findByUsername("founder").orElseThrow().actor();
         String number = new RetryingClient(TIMEOUT)
-                .call(() -> engine.cases().start(founder, "est", RegistrationCaseFixture.application(company), company));
-        return engine.tasks().inbox(accounts.findByUsername("registrar").orElseThrow().actor()).stream()
+                .call(() ->
+                        engine.cases().start(founder, "est", RegistrationCaseFixture.application(company), company));
+        return engine
+                .tasks()
+                .inbox(accounts.findByUsername("registrar").orElseThrow().actor())
+                .stream()
                 .filter(task -> task.caseNumber().equals(number))
                 .findFirst()
                 .orElseThrow()

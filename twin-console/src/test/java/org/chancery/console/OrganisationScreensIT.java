@@ -164,7 +164,8 @@ class OrganisationScreensIT {
         supervisor.navigate("substitutions");
         choose(supervisor, "#cover-absent", "王敏");
         choose(supervisor, "#cover-deputy", "李明");
-        supervisor.locator("#cover-until")
+        supervisor
+                .locator("#cover-until")
                 .fill(LocalDate.now(console.bean(Clock.class)).plusDays(3).toString());
         supervisor.getByLabel("Survey").check();
         button(supervisor, "确认指定").click();
@@ -228,7 +229,8 @@ class OrganisationScreensIT {
                 Map.of("callBackResult", "dissatisfied", "callBackNote", note))) {
             RegistrationCaseFixture.complete(console, "hotline", number, entered);
         }
-        RegistrationCaseFixture.complete(console, "founder", number, Map.of("response", "appeal", "appealGround", note));
+        RegistrationCaseFixture.complete(
+                console, "founder", number, Map.of("response", "appeal", "appealGround", note));
 
         Page page = signIn("hotline", "en");
         page.navigate("inbox?task="
@@ -239,6 +241,7 @@ class OrganisationScreensIT {
         assertThat(page.locator(".bulk-sum")).hasText("Dry run of 1: 0 to change, 0 unchanged, 1 refused.");
         assertThat(page.locator(".bulk-reasons summary")).containsText("You already worked on this case");
         screens.check(page, "appeal-barred", "en");
-        RegistrationCaseFixture.complete(console, "hotline2", number, Map.of("reviewDecision", "uphold", "reviewNote", note));
+        RegistrationCaseFixture.complete(
+                console, "hotline2", number, Map.of("reviewDecision", "uphold", "reviewNote", note));
     }
 }

@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.chancery.engine.Actor;
+import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ProcessAdminService.Reason;
-import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
@@ -213,8 +213,9 @@ class ProcessAdminScreensIT {
     }
 
     private void recordMigrationDeviation(String number) {
-        Supplier<List<CaseCertificationService.Finding>> remarks = () ->
-                RETRY.call(() -> engine.certifications().get(actor("auditor"), number)).findings();
+        Supplier<List<CaseCertificationService.Finding>> remarks =
+                () -> RETRY.call(() -> engine.certifications().get(actor("auditor"), number))
+                        .findings();
         page.waitForCondition(() -> remarks.get().size() == 2);
         Page auditor = console.openAs("auditor");
         auditor.navigate("batches");

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
+import org.chancery.engine.BackOfficeServices;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.WorkbenchServices;
-import org.chancery.engine.BackOfficeServices;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -66,7 +66,8 @@ class ProcessEditorIT {
                         return bean;
                     }
                     Engine engine = withOutage(Engine.class, b.engine());
-                    return new WorkbenchContext(engine, b.texts(), b.models(), b.errors(), b.people(), b.time(), b.live());
+                    return new WorkbenchContext(
+                            engine, b.texts(), b.models(), b.errors(), b.people(), b.time(), b.live());
                 }
             };
         }
@@ -80,7 +81,9 @@ class ProcessEditorIT {
                         try {
                             Object answer = method.invoke(real, given);
                             BackOfficeServices.Decorator decorator = OutageConfiguration::withOutage;
-                            return answer instanceof WorkbenchServices workbench ? workbench.decorate(decorator) : answer;
+                            return answer instanceof WorkbenchServices workbench
+                                    ? workbench.decorate(decorator)
+                                    : answer;
                         } catch (InvocationTargetException thrown) {
                             throw thrown.getCause();
                         }

@@ -19,9 +19,9 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.chancery.console.eventlog.EventLogExport.Format;
 import org.chancery.console.eventlog.EventLogSchemaValidator;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -109,7 +109,9 @@ class ProcessMiningIT {
             file.saveAs(Path.of("target", "logs", "est." + format.extension));
             assertThat(Files.readString(file.path()))
                     .contains("Bank account booking", "REFUSED")
-                    .doesNotContain("乌鲁木齐", RegistrationCaseFixture.actor(console, "registrar").personId());
+                    .doesNotContain(
+                            "乌鲁木齐",
+                            RegistrationCaseFixture.actor(console, "registrar").personId());
             EventLogSchemaValidator.check(format, Files.readAllBytes(file.path()));
         }
         String log = page.locator("a[download]").first().getAttribute("href");

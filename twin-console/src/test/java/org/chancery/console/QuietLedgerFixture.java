@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.chancery.console.security.UserAccount;
 import org.chancery.console.security.AccountStore;
+import org.chancery.console.security.UserAccount;
 import org.chancery.engine.Actor;
-import org.chancery.engine.OrganisationService;
 import org.chancery.engine.Engine;
+import org.chancery.engine.OrganisationService;
 import org.chancery.engine.fixtures.RetryingClient;
 
 /**
@@ -43,6 +43,8 @@ public final class QuietLedgerFixture {
 
     private static List<String> enrolledPersonIds(OrganisationService organisation, Actor admin) {
         OrganisationService.OrgChart chart = RETRY.call(() -> organisation.chart(admin));
-        return chart.members().stream().map(OrganisationService.Member::personId).toList();
+        return chart.members().stream()
+                .map(OrganisationService.Member::personId)
+                .toList();
     }
 }

@@ -105,6 +105,9 @@ public record RegistrationCaseFixture(String number) {
     }
 
     static Actor actor(ConsoleFixture console, String person) {
-        return console.bean(AccountStore.class).findByUsername(person).orElseThrow().actor();
+        return console.bean(AccountStore.class)
+                .findByUsername(person)
+                .orElseThrow()
+                .actor();
     }
 }

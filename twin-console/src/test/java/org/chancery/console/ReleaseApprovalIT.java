@@ -24,9 +24,9 @@ import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -82,13 +82,14 @@ class ReleaseApprovalIT {
     private static String createDraft() {
         DraftService drafts = console.bean(Engine.class).workbench().drafts();
         Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
-        ModelRevisionRef.DraftRevision first =
-                new ModelRevisionRef.DraftRevision(drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01-2026"), 1);
+        ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(
+                drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01-2026"), 1);
         ModelFiles files = drafts.files(analyst, first);
         Map<String, String> renamed = new HashMap<>(files.texts());
         renamed.keySet().removeIf(name -> !name.endsWith(".bpmn") && !name.endsWith(".properties"));
         renamed.replaceAll((name, text) -> text.replaceAll("\\bbankRemedy\\b", "bankAgain"));
-        Set<String> others = new HashSet<>(files.filterBySuffix(ModelFiles.SCENARIO).keySet());
+        Set<String> others =
+                new HashSet<>(files.filterBySuffix(ModelFiles.SCENARIO).keySet());
         others.removeAll(Set.of("usual.scenario", "granted.scenario"));
         drafts.save(analyst, first, renamed, others);
         return first.draft();
@@ -146,10 +147,12 @@ class ReleaseApprovalIT {
     void proposalIsWithdrawnReturnedAndRevoked() {
         DraftService drafts = console.bean(Engine.class).workbench().drafts();
         Actor author = RegistrationCaseFixture.actor(console, "analyst");
-        ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(drafts.createFromVersion(author, new ModelRevisionRef.DeployedVersion("evl", 1), "Ratings"), 1);
+        ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(
+                drafts.createFromVersion(author, new ModelRevisionRef.DeployedVersion("evl", 1), "Ratings"), 1);
         ModelFiles files = drafts.files(author, first);
         Map<String, String> noted = Map.of("evl_en.properties", files.texts().get("evl_en.properties") + "\n# 2026\n");
-        drafts.save(author, first, noted, files.filterBySuffix(ModelFiles.SCENARIO).keySet());
+        drafts.save(
+                author, first, noted, files.filterBySuffix(ModelFiles.SCENARIO).keySet());
         Page analyst = console.openAs("analyst");
         analyst.navigate(DraftTab.APPROVAL.url(first.draft()));
         Page colleague = console.openAs("analyst2", "en", ColorScheme.LIGHT, 1280, 800);

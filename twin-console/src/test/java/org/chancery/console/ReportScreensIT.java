@@ -50,7 +50,8 @@ class ReportScreensIT {
                 .findFirst()
                 .orElseThrow();
         Map<String, byte[]> files = new HashMap<>(est.resources());
-        String shortened = new String(files.get("est.bpmn"), StandardCharsets.UTF_8).replace("\"PT8H\"", "\"PT0.001S\"");
+        String shortened =
+                new String(files.get("est.bpmn"), StandardCharsets.UTF_8).replace("\"PT8H\"", "\"PT0.001S\"");
         files.put("est.bpmn", shortened.getBytes(StandardCharsets.UTF_8));
         engine.models().deploy(RegistrationCaseFixture.actor(console, "analyst"), est.name(), files);
         RegistrationCaseFixture.createRejectedByBank(console);

@@ -16,17 +16,17 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
+import org.chancery.engine.BackOfficeServices;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.OrganisationService;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.LoginService;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.OrganisationService;
 import org.chancery.engine.ProcessAdminService;
 import org.chancery.engine.RatingService;
-import org.chancery.engine.BackOfficeServices;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.springframework.context.annotation.Bean;
 
@@ -88,12 +88,14 @@ final class SampleDataFixture {
     private String draftThresholdChange() {
         DraftService drafts = engine.workbench().drafts();
         Actor analyst = actor("analyst");
-        String id = RETRY.call(() -> drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 2), "P01-2027"));
+        String id = RETRY.call(
+                () -> drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 2), "P01-2027"));
         ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(id, 1);
         ModelFiles files = drafts.files(analyst, first);
         String table = "est-invoice-quota.dmn";
         Map<String, String> moved = Map.of(table, files.texts().get(table).replace("&lt; 40", "&lt; 30"));
-        Set<String> others = new HashSet<>(files.filterBySuffix(ModelFiles.SCENARIO).keySet());
+        Set<String> others =
+                new HashSet<>(files.filterBySuffix(ModelFiles.SCENARIO).keySet());
         others.removeAll(Set.of("usual.scenario", "minor.scenario"));
         RETRY.run(() -> drafts.save(analyst, first, moved, others));
         return id;
@@ -119,8 +121,10 @@ final class SampleDataFixture {
         Actor founder = actor("founder");
         RETRY.run(() -> backOffice.ratings().rate(founder, refused, RatingService.Grade.DISSATISFIED, REMARK, ""));
         Actor officer = actor("officer");
-        String person = engine.erasures().dataSubjects(officer, refused).getLast().id();
-        RETRY.run(() -> engine.erasures().request(officer, refused, person, ErasureService.LegalBasis.PERSON_REQUEST, true));
+        String person =
+                engine.erasures().dataSubjects(officer, refused).getLast().id();
+        RETRY.run(() ->
+                engine.erasures().request(officer, refused, person, ErasureService.LegalBasis.PERSON_REQUEST, true));
     }
 
     private void createFailingRetry() {
@@ -157,9 +161,11 @@ final class SampleDataFixture {
         String person = actor("registrar").personId();
         Instant now = console.bean(Clock.class).instant();
         List<LoginService.Entry> entries = Stream.of(LoginService.Outcome.REFUSED, LoginService.Outcome.BLOCKED)
-                .map(how -> new LoginService.Entry(now, LoginService.AuthMethod.PASSWORD, how, person, "192.168.100.0/24", "", 3))
+                .map(how -> new LoginService.Entry(
+                        now, LoginService.AuthMethod.PASSWORD, how, person, "192.168.100.0/24", "", 3))
                 .toList();
-        LoginService.Report report = new LoginService.Report(UUID.randomUUID().toString(), "node-1", entries, List.of(), List.of());
+        LoginService.Report report =
+                new LoginService.Report(UUID.randomUUID().toString(), "node-1", entries, List.of(), List.of());
         RETRY.run(() -> backOffice.logins().record(report));
     }
 

@@ -54,7 +54,8 @@ public final class ScreenChecker {
 
     private static final Pattern HAN = Pattern.compile("\\p{IsHan}[\\p{IsHan}，。：（）、？]*");
     private static final Pattern ENGLISH = Pattern.compile("\\b[A-Za-z]{3,}( [a-z]{2,}){2,}");
-    private static final Pattern KEY = Pattern.compile("(?<![\\w./@-])(" + messageKeyPrefixes() + ")\\.[A-Za-z][\\w.-]*");
+    private static final Pattern KEY =
+            Pattern.compile("(?<![\\w./@-])(" + messageKeyPrefixes() + ")\\.[A-Za-z][\\w.-]*");
 
     private final Path directory;
     private final List<String> findings = new ArrayList<>();

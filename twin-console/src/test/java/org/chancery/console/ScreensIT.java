@@ -141,7 +141,9 @@ class ScreensIT {
     @ValueSource(strings = {"zh-CN", "en"})
     void thePageOfACase(String language) throws Exception {
         Page page = openPage("", language);
-        CaseProofPage whole = console.bean(Engine.class).cases().proofPage(RegistrationCaseFixture.actor(console, "founder"), openCase.number());
+        CaseProofPage whole = console.bean(Engine.class)
+                .cases()
+                .proofPage(RegistrationCaseFixture.actor(console, "founder"), openCase.number());
         String key = console.bean(LedgerNode.class).verifierKey();
         Path file =
                 Files.writeString(data.resolve("case.html"), whole.html("https://permits.example/verify", key, ZONE));
@@ -201,7 +203,9 @@ class ScreensIT {
                 .contains("\"status\":\"OPEN\"")
                 .isNotEqualTo(fetchCase(page, "").text());
         assertThat(fetchCase(page, "?at=0").status()).as("an entry of no case").isEqualTo(404);
-        assertThat(fetchCase(page, "").headers()).as("the page keeps its session").doesNotContainKey("set-cookie");
+        assertThat(fetchCase(page, "").headers())
+                .as("the page keeps its session")
+                .doesNotContainKey("set-cookie");
         banner.locator("a").click();
         assertThat(page).not().hasURL(Pattern.compile("at="));
         assertThat(banner).isHidden();
@@ -334,7 +338,8 @@ class ScreensIT {
     }
 
     private static void tamperWithDatabase(String change) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(new H2Directory(data.resolve("engine/h2")).url(), "sa", "");
+        try (Connection connection =
+                        DriverManager.getConnection(new H2Directory(data.resolve("engine/h2")).url(), "sa", "");
                 Statement statement = connection.createStatement()) {
             assertThat(statement.executeUpdate(change)).isPositive();
         }

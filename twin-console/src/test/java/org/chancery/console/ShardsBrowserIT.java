@@ -165,7 +165,8 @@ class ShardsBrowserIT {
     }
 
     private void checkShardsCommand() {
-        assertThat(CommandRun.shards(console.address(), ConsoleFixture.PASSWORD, "list").text())
+        assertThat(CommandRun.shards(console.address(), ConsoleFixture.PASSWORD, "list")
+                        .text())
                 .containsPattern("east .* entries: \\d+  jurisdictions: 650102, 6502");
         CommandRun rejected = CommandRun.shards(console.address(), ConsoleFixture.PASSWORD, "add", "west", "6501");
         assertThat(rejected.text()).contains("6501 overlaps");

@@ -24,16 +24,16 @@ import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.TrafficForecastService;
-import org.chancery.twin.IngestService;
-import org.chancery.twin.TwinJournal;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
+import org.chancery.twin.DigitalTwin;
+import org.chancery.twin.IngestService;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
 import org.chancery.twin.SyntheticCity;
-import org.chancery.twin.CityVocabulary;
-import org.chancery.twin.DigitalTwin;
+import org.chancery.twin.TrafficForecastService;
+import org.chancery.twin.TwinEvent;
+import org.chancery.twin.TwinJournal;
 import org.chancery.twin.TwinNode;
 import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Geometry;
@@ -56,7 +56,8 @@ final class StagedCityFixture {
     /** The number of queued messages; the capacity is 1,000. */
     static final AtomicLong QUEUED_MESSAGES = new AtomicLong();
 
-    static final AtomicReference<TrafficForecastService.Source> SOURCE = new AtomicReference<>(TrafficForecastService.Source.SIMULATION);
+    static final AtomicReference<TrafficForecastService.Source> SOURCE =
+            new AtomicReference<>(TrafficForecastService.Source.SIMULATION);
 
     private List<CityEntity> entities;
     private final ConsoleFixture console;
@@ -82,7 +83,8 @@ final class StagedCityFixture {
                             return switch (method.getName()) {
                                 case "forecasts" -> new FakeForecastService();
                                 case "ingestStatus" ->
-                                    new IngestService.Status(URI.create("ssl://localhost"), true, 0, QUEUED_MESSAGES.get(), 1000, 0);
+                                    new IngestService.Status(
+                                            URI.create("ssl://localhost"), true, 0, QUEUED_MESSAGES.get(), 1000, 0);
                                 default -> method.invoke(real, given);
                             };
                         } catch (InvocationTargetException failure) {
@@ -167,10 +169,12 @@ final class StagedCityFixture {
             sequence++;
             Instant at = now.minus(MINUTE.multipliedBy(ago));
             for (CityEntity entity : entities) {
-                if (ago == 0 || Set.of(CityVocabulary.DETECTOR, CityVocabulary.AIR_STATION).contains(entity.type())) {
+                if (ago == 0
+                        || Set.of(CityVocabulary.DETECTOR, CityVocabulary.AIR_STATION)
+                                .contains(entity.type())) {
                     values(entity, jam * Math.min(1, 1.4 * (1 - ago / (minutes + 1.0))))
-                            .forEach((attribute, value) -> readings.add(
-                                    new SensorReading(entity.id(), attribute, at, value, sequence, ReadingQuality.TRUSTED)));
+                            .forEach((attribute, value) -> readings.add(new SensorReading(
+                                    entity.id(), attribute, at, value, sequence, ReadingQuality.TRUSTED)));
                 }
             }
         }
@@ -197,8 +201,16 @@ final class StagedCityFixture {
             case CityVocabulary.AIR_STATION ->
                 Map.of(
                         CityVocabulary.AQI,
-                        50 + Math.floorMod(entity.links(CityVocabulary.IN_DISTRICT).hashCode(), 9) * 13 + 12 * own + 5 * noise);
-            case CityVocabulary.METER -> Map.of(CityVocabulary.POWER, 70 * Math.pow(own, 4) + noise, CityVocabulary.ENERGY, 1000.0 + sequence);
+                        50
+                                + Math.floorMod(
+                                                entity.links(CityVocabulary.IN_DISTRICT)
+                                                        .hashCode(),
+                                                9)
+                                        * 13
+                                + 12 * own
+                                + 5 * noise);
+            case CityVocabulary.METER ->
+                Map.of(CityVocabulary.POWER, 70 * Math.pow(own, 4) + noise, CityVocabulary.ENERGY, 1000.0 + sequence);
             case CityVocabulary.LAMP -> Map.of(CityVocabulary.POWER, 0.1, CityVocabulary.SWITCH, "auto");
             case CityVocabulary.SIGNAL -> Map.of(CityVocabulary.PROGRAMME, "normal");
             case CityVocabulary.SIGN -> Map.of(CityVocabulary.MESSAGE, "blank");
@@ -238,13 +250,19 @@ final class StagedCityFixture {
         Instant now = now();
         append(IntStream.range(0, minutes)
                 .mapToObj(i -> new SensorReading(
-                        device, CityVocabulary.POWER, now.minusMillis(minutes - i - 1L), 4.2, ++sequence, ReadingQuality.STUCK))
+                        device,
+                        CityVocabulary.POWER,
+                        now.minusMillis(minutes - i - 1L),
+                        4.2,
+                        ++sequence,
+                        ReadingQuality.STUCK))
                 .toList());
     }
 
     /** Makes the traffic signal reject a command from this case. */
     void rejectCommand(String caseNumber) {
-        DeviceCommand sent = new DeviceCommand("refused", caseNumber, SIGNAL, CityVocabulary.PROGRAMME, "peak", DeviceCommand.Stage.SENT, now(), "");
+        DeviceCommand sent = new DeviceCommand(
+                "refused", caseNumber, SIGNAL, CityVocabulary.PROGRAMME, "peak", DeviceCommand.Stage.SENT, now(), "");
         append(List.of(
                 sent,
                 sent.withStage(DeviceCommand.Stage.ACKNOWLEDGED, now(), ""),

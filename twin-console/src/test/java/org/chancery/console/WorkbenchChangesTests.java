@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.WorkbenchServices;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,8 @@ abstract class WorkbenchChangesTests extends WorkbenchIT.SharedApplication {
         Engine engine = console.bean(Engine.class);
         WorkbenchServices workbench = engine.workbench();
         Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
-        String draft = workbench.drafts().createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "2027");
+        String draft =
+                workbench.drafts().createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "2027");
         ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(draft, 1);
         ModelFiles base = workbench.drafts().files(analyst, first);
         Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);
@@ -69,7 +70,8 @@ abstract class WorkbenchChangesTests extends WorkbenchIT.SharedApplication {
         assertThat(page.locator(".change-list")).containsText("Nothing differs");
 
         checkSharedLink(console.openAs("auditor"), link);
-        assertThatThrownBy(() -> workbench.diffs().compare(RegistrationCaseFixture.actor(console, "registrar"), base, base))
+        assertThatThrownBy(() ->
+                        workbench.diffs().compare(RegistrationCaseFixture.actor(console, "registrar"), base, base))
                 .isInstanceOf(EngineException.NotPermitted.class);
     }
 

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
+import org.chancery.engine.ModelRevisionRef;
 import org.junit.jupiter.api.Test;
 
 /** An analyst sees the problems in a business registration draft and navigates to the affected element. */

@@ -13,9 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.junit.jupiter.api.Test;
 
 /** Tests the draft lifecycle outside the editors: create, import, name, restore, export, take over and discard. */
@@ -48,7 +48,8 @@ abstract class WorkbenchDraftsTests extends WorkbenchIT.SharedApplication {
         page.locator("#revision-name").fill("Three days");
         BrowserRetry.until(page, button(page, "Give it this name")::click, page.getByText("Three days"));
         BrowserRetry.until(page, button(page, "Restore").last()::click, page.locator("[data-revision='3']"));
-        assertThat(drafts.files(analyst, new ModelRevisionRef.DraftRevision(id, 3))).isEqualTo(initial);
+        assertThat(drafts.files(analyst, new ModelRevisionRef.DraftRevision(id, 3)))
+                .isEqualTo(initial);
         screens.check(page, "timeline", "en");
         Download archive = page.waitForDownload(page.locator("[data-revision='2'] a[download]")::click);
         assertThat(archive.suggestedFilename()).isEqualTo("stall-draft-r2.zip");

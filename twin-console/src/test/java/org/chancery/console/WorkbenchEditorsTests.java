@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
+import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -89,7 +89,8 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
         assertThat(added.path("key").asString()).isEqualTo("website");
         assertThat(added.at("/properties/privacy").asString()).isEqualTo("public");
         assertThat(form.toString())
-                .isEqualTo(JsonMapper.shared().readTree(initial.texts().get(FORM)).toString());
+                .isEqualTo(
+                        JsonMapper.shared().readTree(initial.texts().get(FORM)).toString());
         assertThat(files().texts().get(ENGLISH).split("field.website=Website\n"))
                 .hasSize(2)
                 .satisfies(around -> assertThat(String.join("", around))

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ScenarioService.Part;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +34,8 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
     @BeforeEach
     void createDraft() {
         draft = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01");
-        Set<String> others = new HashSet<>(files().filterBySuffix(ModelFiles.SCENARIO).keySet());
+        Set<String> others =
+                new HashSet<>(files().filterBySuffix(ModelFiles.SCENARIO).keySet());
         others.removeAll(Set.of("usual.scenario", "bank-rejects.scenario", "barred.scenario"));
         drafts.save(analyst, drafts.get(analyst, draft).latestRevision(), Map.of(), others);
     }

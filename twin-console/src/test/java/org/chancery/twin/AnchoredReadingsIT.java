@@ -30,10 +30,10 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.HouseholdService;
-import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestSeed;
@@ -55,7 +55,8 @@ class AnchoredReadingsIT {
     private static final long SEED = TestSeed.get();
     private static final Instant START = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private static final ManuallySetClock CLOCK = new ManuallySetClock(START);
-    private static final CityEntity HOME = CityEntity.of(CityVocabulary.METER, "home").withProperty(CityVocabulary.PERSONAL, true);
+    private static final CityEntity HOME =
+            CityEntity.of(CityVocabulary.METER, "home").withProperty(CityVocabulary.PERSONAL, true);
     private static final List<SensorReading> READINGS = new ArrayList<>();
 
     @TempDir
@@ -87,7 +88,8 @@ class AnchoredReadingsIT {
                 engine.city().households(),
                 () -> {});
         CLOCK.set(START.plusSeconds(60));
-        TwinAwait.until("the minute before is anchored", () -> proof(leader, first).isPresent());
+        TwinAwait.until(
+                "the minute before is anchored", () -> proof(leader, first).isPresent());
         before = quorum.ledger().head().size();
 
         Random random = new Random(SEED);
@@ -98,12 +100,19 @@ class AnchoredReadingsIT {
                 READINGS.add(reading(READINGS.size(), CLOCK.instant(), random.nextInt(100_000) / 100.0));
             }
             List<SensorReading> batch = new ArrayList<>(READINGS.subList(from, READINGS.size()));
-            batch.add(new SensorReading(HOME.id(), CityVocabulary.ENERGY, CLOCK.instant(), 1834.5 + part, part + 1, ReadingQuality.TRUSTED));
+            batch.add(new SensorReading(
+                    HOME.id(),
+                    CityVocabulary.ENERGY,
+                    CLOCK.instant(),
+                    1834.5 + part,
+                    part + 1,
+                    ReadingQuality.TRUSTED));
             append(batch);
         }
         assertThat(proof(leader, READINGS.getFirst())).as("within the minute").isEmpty();
         CLOCK.set(START.plusSeconds(120));
-        TwinAwait.until("it is anchored", () -> proof(leader, READINGS.getLast()).isPresent());
+        TwinAwait.until(
+                "it is anchored", () -> proof(leader, READINGS.getLast()).isPresent());
     }
 
     @AfterAll
@@ -115,7 +124,13 @@ class AnchoredReadingsIT {
     }
 
     private static SensorReading reading(int device, Instant at, double value) {
-        return new SensorReading(CityVocabulary.id(CityVocabulary.METER, "m" + device), CityVocabulary.ENERGY, at, value, 7, ReadingQuality.TRUSTED);
+        return new SensorReading(
+                CityVocabulary.id(CityVocabulary.METER, "m" + device),
+                CityVocabulary.ENERGY,
+                at,
+                value,
+                7,
+                ReadingQuality.TRUSTED);
     }
 
     /** Retries, since leadership may move, especially in a new group. */
@@ -188,17 +203,18 @@ class AnchoredReadingsIT {
         }
     }
 
-    private void checkHouseholdErasureKeepsOtherProofs()
-            throws IOException {
+    private void checkHouseholdErasureKeepsOtherProofs() throws IOException {
         Instant at = READINGS.getFirst().at();
-        String own =
-                leader.readModel().proof(HOME.id(), CityVocabulary.ENERGY, at).orElseThrow().text();
+        String own = leader.readModel()
+                .proof(HOME.id(), CityVocabulary.ENERGY, at)
+                .orElseThrow()
+                .text();
         assertThat(runVerify(own, 0)).contains(HOME.id() + " reported energy = 1834.5 for ");
 
         HouseholdService households = engine.city().households();
         engine.city().devices().issueKeys(actorWithRole(Role.ADMINISTRATOR, "admin"), List.of(HOME.id()), "");
-        String erasure =
-                households.requestErasure(actorWithRole(Role.DATA_OFFICER, "one"), HOME.id(), 1, ErasureService.LegalBasis.PERSON_REQUEST);
+        String erasure = households.requestErasure(
+                actorWithRole(Role.DATA_OFFICER, "one"), HOME.id(), 1, ErasureService.LegalBasis.PERSON_REQUEST);
         households.confirmErasure(actorWithRole(Role.DATA_OFFICER, "other"), erasure);
 
         try (TwinJournalReplica rebuilt = TwinJournalReplica.start(
@@ -263,7 +279,8 @@ class AnchoredReadingsIT {
         assertThatThrownBy(() -> leader.append(List.of(uncommitted))).isInstanceOf(EngineException.NoQuorum.class);
         assertThat(leader.isWritable()).isFalse();
         assertThat(leader.readModel().now().reported(uncommitted.device())).isEmpty();
-        assertThat(leader.readModel().now().reported(READINGS.getLast().device())).hasSize(1);
+        assertThat(leader.readModel().now().reported(READINGS.getLast().device()))
+                .hasSize(1);
     }
 
     private void checkPortConflictReleasesResources() throws IOException {

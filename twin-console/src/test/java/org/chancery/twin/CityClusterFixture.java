@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ShardedEngine;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.PortAllocator;
+import org.chancery.ledger.SigningConfig;
 import org.chancery.processes.city.CityServiceBundles;
 import org.chancery.rules.TestCalendar;
 import org.chancery.twin.ingest.FakeRoadsideGateway;
@@ -52,7 +52,8 @@ final class CityClusterFixture implements AutoCloseable {
 
     void start(Path directory, Clock clock) {
         List<ClusterSetup.NodeSpec> members = Stream.of(1, 2, 3)
-                .map(node -> new ClusterSetup.NodeSpec(directory.resolve("engine-" + node), "127.0.0.1", PortAllocator.next()))
+                .map(node -> new ClusterSetup.NodeSpec(
+                        directory.resolve("engine-" + node), "127.0.0.1", PortAllocator.next()))
                 .toList();
         ClusterSetup.bootstrap(ORIGIN, members, SigningConfig.ED25519_ONLY);
         List<Runnable> starts = members.stream()
@@ -71,7 +72,8 @@ final class CityClusterFixture implements AutoCloseable {
                         true)
                 .withDataDirectory(data.resolve("engine"));
         return () -> {
-            LedgerNode quorum = LedgerNode.start(new LedgerNodeConfig(ORIGIN, data, List.of(), Duration.ofSeconds(4), 0));
+            LedgerNode quorum =
+                    LedgerNode.start(new LedgerNodeConfig(ORIGIN, data, List.of(), Duration.ofSeconds(4), 0));
             Engine engine = ShardedEngine.start(config, quorum.ledger(), quorum.subjectKeys());
             Path directory = data.resolve("twin");
             TwinNode twin = TwinNode.start(new TwinConfig(directory, clock), engine);
@@ -79,7 +81,8 @@ final class CityClusterFixture implements AutoCloseable {
                     quorum,
                     engine,
                     twin,
-                    new FakeRoadsideGateway.BrokerEndpoint(twin.ingest().status().broker(), directory)));
+                    new FakeRoadsideGateway.BrokerEndpoint(
+                            twin.ingest().status().broker(), directory)));
         };
     }
 

@@ -23,8 +23,8 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.AlertService;
 import org.chancery.engine.AlertService.Alert;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.DeviceService;
 import org.chancery.engine.CityCaseService.CityCase;
+import org.chancery.engine.DeviceService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.RetryingClient;
@@ -108,7 +108,9 @@ class CityFailoverIT {
 
         Node next = cluster.leader();
         assertThat(snapshot(next.readModel().now())).isEqualTo(before);
-        assertThat(AlertEvidence.find(next.readModel(), alert.evidence())).isPresent().isEqualTo(evidence);
+        assertThat(AlertEvidence.find(next.readModel(), alert.evidence()))
+                .isPresent()
+                .isEqualTo(evidence);
 
         advanceClock(Duration.ofSeconds(30)); // expires the failed node's lock on the step
         gateway.dropCommandsTo(Set.of());
@@ -197,14 +199,15 @@ class CityFailoverIT {
                 .append(entities.stream().map(TwinEvent.EntityUpserted::new).toList()));
         DeviceService devices = anyEngine().city().devices();
         List<String> all = Stream.concat(detectors.stream(), signals.stream()).toList();
-        Map<String, String> keys = new HashMap<>(RETRY.call(() -> devices.issueKeys(ADMIN, List.of(FakeRoadsideGateway.NAME), "")));
+        Map<String, String> keys =
+                new HashMap<>(RETRY.call(() -> devices.issueKeys(ADMIN, List.of(FakeRoadsideGateway.NAME), "")));
         keys.putAll(RETRY.call(() -> devices.issueKeys(ADMIN, all, FakeRoadsideGateway.NAME)));
-        cluster.nodes.forEach(
-                node -> assertThat(node.engine().catchUp(TIMEOUT)).isTrue());
-        gateway = new FakeRoadsideGateway(cluster.nodes.stream().map(Node::endpoint).toList(), keys, clock, (signal, what, value) -> {
-            switched.add(signal);
-            return Optional.empty();
-        });
+        cluster.nodes.forEach(node -> assertThat(node.engine().catchUp(TIMEOUT)).isTrue());
+        gateway = new FakeRoadsideGateway(
+                cluster.nodes.stream().map(Node::endpoint).toList(), keys, clock, (signal, what, value) -> {
+                    switched.add(signal);
+                    return Optional.empty();
+                });
     }
 
     /** Completes the task on a standby. No simulator is available here, so a user chooses the plan. */
@@ -267,7 +270,8 @@ class CityFailoverIT {
 
     /** Returns null if the signal has no command. */
     private Stage stage(String signal) {
-        DeviceCommand command = cluster.leader().readModel().now().desired(signal).get(CityVocabulary.PROGRAMME);
+        DeviceCommand command =
+                cluster.leader().readModel().now().desired(signal).get(CityVocabulary.PROGRAMME);
         return command == null ? null : command.stage();
     }
 
@@ -299,8 +303,8 @@ class CityFailoverIT {
 
     private List<String> onCorridor(String type) {
         return entities.stream()
-                .filter(it ->
-                        it.type().equals(type) && !it.links(CityVocabulary.ON_CORRIDOR).isEmpty())
+                .filter(it -> it.type().equals(type)
+                        && !it.links(CityVocabulary.ON_CORRIDOR).isEmpty())
                 .map(CityEntity::id)
                 .toList();
     }

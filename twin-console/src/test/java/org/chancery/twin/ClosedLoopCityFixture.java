@@ -66,8 +66,9 @@ final class ClosedLoopCityFixture implements AutoCloseable {
         engine = EngineNode.start(config, ledger, new InMemorySubjectKeyStore());
         twin = TwinNode.start(new TwinConfig(directory, clock).withSimulation(setup), engine);
         twin.journal()
-                .subscribe(events ->
-                        events.stream().filter(DeviceCommand.class::isInstance).forEach(command -> stages.add((DeviceCommand) command)));
+                .subscribe(events -> events.stream()
+                        .filter(DeviceCommand.class::isInstance)
+                        .forEach(command -> stages.add((DeviceCommand) command)));
         simulation = twin.simulatedCity().orElseThrow();
         TwinAwait.untilSlow("it takes messages", () -> twin.ingest().status().accepting());
     }
@@ -87,8 +88,9 @@ final class ClosedLoopCityFixture implements AutoCloseable {
     /** Waits until all traffic cases are idle. Advances one second when commands need a read-back. */
     void awaitIdle() {
         TwinAwait.untilSlow("the office has done what is due", () -> {
-            List<DeviceCommand> open =
-                    commands().stream().filter(command -> !command.stage().isFinal()).toList();
+            List<DeviceCommand> open = commands().stream()
+                    .filter(command -> !command.stage().isFinal())
+                    .toList();
             if (!open.isEmpty() && open.stream().allMatch(command -> command.stage() == DeviceCommand.Stage.APPLIED)) {
                 advance(1);
             }

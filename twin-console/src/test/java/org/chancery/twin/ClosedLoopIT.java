@@ -48,7 +48,9 @@ class ClosedLoopIT {
         try (ClosedLoopCityFixture city = new ClosedLoopCityFixture(CONGESTED, directory.resolve("watched"))) {
             Alert jam = runUntilJamCase(city);
             String number = jam.caseNumber().orElseThrow();
-            assertThat(AlertEvidence.find(city.readModel(), jam.evidence()).orElseThrow().readings())
+            assertThat(AlertEvidence.find(city.readModel(), jam.evidence())
+                            .orElseThrow()
+                            .readings())
                     .extracting(AlertEvidence.Series::device)
                     .isNotEmpty()
                     .isSubsetOf(entryDetectors());
@@ -65,7 +67,8 @@ class ClosedLoopIT {
             assertThat(city.commands())
                     .extracting(DeviceCommand::caseNumber, DeviceCommand::stage)
                     .containsOnly(tuple(number, DeviceCommand.Stage.CONFIRMED));
-            assertThat(completedElements(city, number)).containsSubsequence("read", "whatIf", "order", "measure", "order");
+            assertThat(completedElements(city, number))
+                    .containsSubsequence("read", "whatIf", "order", "measure", "order");
             List<Effect> effects = city.cityCases().effects(CaseService.MAX_RESULTS);
             assertThat(effects).extracting(Effect::caseNumber).containsExactly(number);
             Effect effect = effects.getFirst();
@@ -94,7 +97,8 @@ class ClosedLoopIT {
             city.runUntil(Duration.ofMinutes(22));
 
             // The stuck value is detected last; by then the rule engine has seen 15 minutes of the spoofed jam.
-            TwinAwait.untilSlow("each is to be inspected", () -> city.cases("iot").size() >= 4);
+            TwinAwait.untilSlow(
+                    "each is to be inspected", () -> city.cases("iot").size() >= 4);
             assertThat(city.alerts())
                     .extracting(Alert::rule, Alert::subject)
                     .containsExactlyInAnyOrder(
@@ -157,7 +161,9 @@ class ClosedLoopIT {
     }
 
     private static List<Trip> tripsAfterStart(SimulatedCity simulation) {
-        return simulation.trips().stream().filter(trip -> !trip.departure().isNegative()).toList();
+        return simulation.trips().stream()
+                .filter(trip -> !trip.departure().isNegative())
+                .toList();
     }
 
     private static double relativeChange(TripType way, List<Trip> without, List<Trip> with) {
@@ -177,7 +183,8 @@ class ClosedLoopIT {
     private static List<Object> programmes(ClosedLoopCityFixture city) {
         CityState now = city.readModel().now();
         return signals().stream()
-                .map(signal -> now.reported(signal).get(CityVocabulary.PROGRAMME).value())
+                .map(signal ->
+                        now.reported(signal).get(CityVocabulary.PROGRAMME).value())
                 .toList();
     }
 
@@ -186,8 +193,8 @@ class ClosedLoopIT {
     }
 
     private static List<String> signals() {
-        return ids(it ->
-                it.type().equals(CityVocabulary.SIGNAL) && !it.links(CityVocabulary.ON_CORRIDOR).isEmpty());
+        return ids(it -> it.type().equals(CityVocabulary.SIGNAL)
+                && !it.links(CityVocabulary.ON_CORRIDOR).isEmpty());
     }
 
     private static List<String> ids(Predicate<CityEntity> wanted) {

@@ -12,15 +12,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.DiskSpace;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.TreeHead;
 
 /**
  * An in-memory side ledger shared by several nodes. Implements only what the twin uses, without encryption or

@@ -29,10 +29,10 @@ import org.chancery.engine.CityCaseService.Job;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.HouseholdKeyProvider;
 import org.chancery.ledger.Ledger;
-import org.chancery.twin.journal.TwinEventCodec;
 import org.chancery.twin.journal.BinaryEncoder;
-import org.chancery.twin.journal.JournalBatchWriter;
 import org.chancery.twin.journal.EncryptedReadingValue;
+import org.chancery.twin.journal.JournalBatchWriter;
+import org.chancery.twin.journal.TwinEventCodec;
 import org.chancery.twin.workers.TwinReadHandler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,8 +43,10 @@ import org.junit.jupiter.api.io.TempDir;
 class HouseholdReadingErasureTest {
 
     private static final Instant NOON = Instant.parse("2027-03-01T12:00:00Z");
-    private static final CityEntity HOME = CityEntity.of(CityVocabulary.METER, "home").withProperty(CityVocabulary.PERSONAL, true);
-    private static final CityEntity NEXT_DOOR = CityEntity.of(CityVocabulary.METER, "next-door").withProperty(CityVocabulary.PERSONAL, true);
+    private static final CityEntity HOME =
+            CityEntity.of(CityVocabulary.METER, "home").withProperty(CityVocabulary.PERSONAL, true);
+    private static final CityEntity NEXT_DOOR =
+            CityEntity.of(CityVocabulary.METER, "next-door").withProperty(CityVocabulary.PERSONAL, true);
     private static final CityEntity SCHOOL = CityEntity.of(CityVocabulary.METER, "school");
     private static final SensorReading AT_HOME = reading(HOME, 1, 18_345.671, ReadingQuality.STUCK);
     private static final SensorReading AT_NEXT_DOOR = reading(NEXT_DOOR, 1, 27_182.818, ReadingQuality.TRUSTED);
@@ -76,7 +78,8 @@ class HouseholdReadingErasureTest {
 
     /** Collects the meter's readings through every internal query method. */
     private static List<SensorReading> allReadings(TwinReadModel readModel, CityEntity meter) {
-        List<SensorReading> all = new ArrayList<>(readModel.readings(meter.id(), CityVocabulary.ENERGY, Instant.MIN, Instant.MAX, 9));
+        List<SensorReading> all =
+                new ArrayList<>(readModel.readings(meter.id(), CityVocabulary.ENERGY, Instant.MIN, Instant.MAX, 9));
         all.addAll(readModel.now().reported(meter.id()).values());
         all.addAll(readModel.at(NOON).reported(meter.id()).values());
         return all;
@@ -171,7 +174,13 @@ class HouseholdReadingErasureTest {
     @Test
     void stepSeesThatTheLatestCountWasRejectedUntilErasure() {
         twin.append(
-                new SensorReading(NEXT_DOOR.id(), CityVocabulary.ENERGY, NOON.plusSeconds(9_999), 1.0, 0, ReadingQuality.CLOCK_SHIFTED),
+                new SensorReading(
+                        NEXT_DOOR.id(),
+                        CityVocabulary.ENERGY,
+                        NOON.plusSeconds(9_999),
+                        1.0,
+                        0,
+                        ReadingQuality.CLOCK_SHIFTED),
                 reading(NEXT_DOOR, 2, 1, ReadingQuality.IMPOSSIBLE));
         TwinReadHandler step = new TwinReadHandler(twin::current);
         Job job = readJob(NEXT_DOOR, "energyQuality");
@@ -219,8 +228,10 @@ class HouseholdReadingErasureTest {
                 .of(twin.config().directory().toString())
                 .ledger(TwinJournal.LEDGER)
                 .orElseThrow();
-        JournalBatchWriter.Leadership lead = new JournalBatchWriter.Leadership(ledger, ledger.writableTerm().orElseThrow());
-        try (JournalBatchWriter writer = new JournalBatchWriter(() -> Optional.of(lead), HOME.id()::equals, clock, Duration.ZERO)) {
+        JournalBatchWriter.Leadership lead =
+                new JournalBatchWriter.Leadership(ledger, ledger.writableTerm().orElseThrow());
+        try (JournalBatchWriter writer =
+                new JournalBatchWriter(() -> Optional.of(lead), HOME.id()::equals, clock, Duration.ZERO)) {
             assertThatThrownBy(() -> writer.commit(List.of(AT_HOME))).isInstanceOf(EngineException.NoQuorum.class);
         }
         assertThat(twin.ledger().leaves()).hasSize(2);
@@ -256,9 +267,12 @@ class HouseholdReadingErasureTest {
         SensorReading encrypted = EncryptedReadingValue.encrypt(AT_HOME, key);
         SensorReading later = EncryptedReadingValue.encrypt(reading(HOME, 2, 2, ReadingQuality.TRUSTED), key);
         EncryptedReadingValue value = (EncryptedReadingValue) encrypted.value();
-        EncryptedReadingValue underAnotherLeaf = new EncryptedReadingValue(1, ((EncryptedReadingValue) later.value()).leaf(), value.ciphertext());
+        EncryptedReadingValue underAnotherLeaf =
+                new EncryptedReadingValue(1, ((EncryptedReadingValue) later.value()).leaf(), value.ciphertext());
 
-        assertThat(value.decrypt(encrypted, key.secret())).map(EncryptedReadingValue.Decrypted::reading).contains(AT_HOME);
+        assertThat(value.decrypt(encrypted, key.secret()))
+                .map(EncryptedReadingValue.Decrypted::reading)
+                .contains(AT_HOME);
         assertThat(value.decrypt(later, key.secret())).isEmpty();
         assertThat(underAnotherLeaf.decrypt(encrypted, key.secret())).isEmpty();
         assertThat(new EncryptedReadingValue(1, value.leaf(), new byte[3]).decrypt(encrypted, key.secret()))

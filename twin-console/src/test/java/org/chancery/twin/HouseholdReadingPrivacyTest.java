@@ -47,8 +47,17 @@ class HouseholdReadingPrivacyTest {
                     new TwinEvent.EntityUpserted(meter),
                     reading(meter),
                     new IngestFault(meter.id(), IngestFault.Kind.GAP, NOON, 1, Map.of()),
-                    new IngestFault("", IngestFault.Kind.FORGED, NOON.minusSeconds(1), 1, Map.of("claimed", meter.id())),
-                    new DeviceCommand(meter.id(), "case", meter.id(), CityVocabulary.SWITCH, "on", DeviceCommand.Stage.CONFIRMED, NOON, ""));
+                    new IngestFault(
+                            "", IngestFault.Kind.FORGED, NOON.minusSeconds(1), 1, Map.of("claimed", meter.id())),
+                    new DeviceCommand(
+                            meter.id(),
+                            "case",
+                            meter.id(),
+                            CityVocabulary.SWITCH,
+                            "on",
+                            DeviceCommand.Stage.CONFIRMED,
+                            NOON,
+                            ""));
         }
         assertThat(twin.readModel(OPERATOR).at(NOON).reported(HOME.id())).isNotEmpty();
         twin.restart(() -> {});
@@ -145,17 +154,20 @@ class HouseholdReadingPrivacyTest {
             twin.ledger().truncateTo(1);
         });
         assertThatThrownBy(() -> twin.readModel(OPERATOR)).isInstanceOf(EngineException.NotCurrent.class);
-        assertThat(twin.readModel(CityServices.TWIN).now().reported(SCHOOL.id())).isEmpty();
+        assertThat(twin.readModel(CityServices.TWIN).now().reported(SCHOOL.id()))
+                .isEmpty();
     }
 
     @Test
     void evidenceThatWasFrozenBeforeTheFlagShowsNothingOfIt() {
         List<AlertEvidence.Series> series = Stream.of(HOME, SCHOOL)
-                .map(meter -> new AlertEvidence.Series(meter.id(), CityVocabulary.POWER, List.of(reading(meter)), false))
+                .map(meter ->
+                        new AlertEvidence.Series(meter.id(), CityVocabulary.POWER, List.of(reading(meter)), false))
                 .toList();
         List<IngestFault> faults = twin.readModel().faults(HOME.id(), Instant.MIN, Instant.MAX, 9);
         AlertEvidence.DecisionRef table = new AlertEvidence.DecisionRef("iot-watch", 1, "", "row", Map.of());
-        TwinEvent.DocumentStored frozen = new AlertEvidence("rule", "street", NOON, table, series, series, faults, new TreeMap<>()).toEvent();
+        TwinEvent.DocumentStored frozen =
+                new AlertEvidence("rule", "street", NOON, table, series, series, faults, new TreeMap<>()).toEvent();
         twin.append(frozen);
 
         assertThat(AlertEvidence.find(twin.readModel(OPERATOR), frozen.key()).orElseThrow())

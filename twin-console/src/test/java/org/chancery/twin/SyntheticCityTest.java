@@ -11,14 +11,17 @@ import org.junit.jupiter.api.Test;
 class SyntheticCityTest {
 
     private static final List<CityEntity> CITY = SyntheticCity.entities(1, 300);
-    private static final Map<String, CityEntity> BY_ID = CITY.stream().collect(Collectors.toMap(CityEntity::id, it -> it));
+    private static final Map<String, CityEntity> BY_ID =
+            CITY.stream().collect(Collectors.toMap(CityEntity::id, it -> it));
 
     private static Stream<CityEntity> all(String type) {
         return CITY.stream().filter(it -> it.type().equals(type));
     }
 
     private static long devices(List<CityEntity> city) {
-        return city.stream().filter(it -> it.value(CityVocabulary.PERIOD).isPresent()).count();
+        return city.stream()
+                .filter(it -> it.value(CityVocabulary.PERIOD).isPresent())
+                .count();
     }
 
     @Test
@@ -74,11 +77,14 @@ class SyntheticCityTest {
 
     @Test
     void entryHasTwoNeighboursOnItsRoad() {
-        assertThat(all(CityVocabulary.DETECTOR).filter(it -> it.value(CityVocabulary.ENTRY).isPresent()))
+        assertThat(all(CityVocabulary.DETECTOR)
+                        .filter(it -> it.value(CityVocabulary.ENTRY).isPresent()))
                 .hasSize(2)
                 .allSatisfy(entry -> assertThat(entry.links(CityVocabulary.NEIGHBOURS))
                         .hasSize(2)
-                        .allMatch(id -> BY_ID.get(id).links(CityVocabulary.OBSERVES).equals(entry.links(CityVocabulary.OBSERVES))));
+                        .allMatch(id -> BY_ID.get(id)
+                                .links(CityVocabulary.OBSERVES)
+                                .equals(entry.links(CityVocabulary.OBSERVES))));
     }
 
     @Test

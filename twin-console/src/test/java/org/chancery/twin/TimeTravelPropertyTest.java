@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.engine.EngineException;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Leaf;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,8 +43,9 @@ class TimeTravelPropertyTest {
     private static final int MINUTES = 120;
     private static final int CHAPTER = 1_500;
     private static final List<String> ATTRIBUTES = List.of(CityVocabulary.POWER, CityVocabulary.ENERGY);
-    private static final List<String> IDS =
-            IntStream.range(0, 12).mapToObj(i -> CityVocabulary.id(CityVocabulary.METER, "m" + i)).toList();
+    private static final List<String> IDS = IntStream.range(0, 12)
+            .mapToObj(i -> CityVocabulary.id(CityVocabulary.METER, "m" + i))
+            .toList();
 
     @TempDir
     private Path directory;
@@ -57,12 +58,14 @@ class TimeTravelPropertyTest {
     private final List<DeviceCommand> unfinished = new ArrayList<>();
     private TwinFixture twin;
 
-    private record StateSnapshot(List<CityEntity> entities, List<CityEntity> lamps, Map<String, List<?>> reportedAndDesired) {
+    private record StateSnapshot(
+            List<CityEntity> entities, List<CityEntity> lamps, Map<String, List<?>> reportedAndDesired) {
 
         static StateSnapshot of(CityState state) {
             Map<String, List<?>> all = new TreeMap<>();
             IDS.forEach(id -> all.put(id, List.of(Map.copyOf(state.reported(id)), Map.copyOf(state.desired(id)))));
-            return new StateSnapshot(List.copyOf(state.entities()), List.copyOf(state.ofType(CityVocabulary.LAMP)), all);
+            return new StateSnapshot(
+                    List.copyOf(state.entities()), List.copyOf(state.ofType(CityVocabulary.LAMP)), all);
         }
     }
 
@@ -98,9 +101,10 @@ class TimeTravelPropertyTest {
         String id = anyOf(IDS);
         return switch (random.nextInt(40)) {
             case 0, 1 ->
-                new TwinEvent.EntityUpserted(new CityEntity(id, anyOf(List.of(CityVocabulary.LAMP, CityVocabulary.METER)), Map.of())
-                        .withProperty(CityVocabulary.PERIOD, random.nextInt(60))
-                        .withProperty(CityVocabulary.PERSONAL, random.nextInt(20) == 0));
+                new TwinEvent.EntityUpserted(
+                        new CityEntity(id, anyOf(List.of(CityVocabulary.LAMP, CityVocabulary.METER)), Map.of())
+                                .withProperty(CityVocabulary.PERIOD, random.nextInt(60))
+                                .withProperty(CityVocabulary.PERSONAL, random.nextInt(20) == 0));
             case 2 -> new TwinEvent.EntityRemoved(id);
             case 3, 4, 5, 6 -> randomCommand(id);
             default -> randomReading(id);
@@ -109,7 +113,15 @@ class TimeTravelPropertyTest {
 
     private DeviceCommand randomCommand(String device) {
         DeviceCommand command = unfinished.isEmpty() || random.nextInt(3) == 0
-                ? new DeviceCommand("o" + random.nextLong(), "c", device, CityVocabulary.SWITCH, "on", DeviceCommand.Stage.SENT, START, "")
+                ? new DeviceCommand(
+                        "o" + random.nextLong(),
+                        "c",
+                        device,
+                        CityVocabulary.SWITCH,
+                        "on",
+                        DeviceCommand.Stage.SENT,
+                        START,
+                        "")
                 : unfinished
                         .remove(random.nextInt(unfinished.size()))
                         .withStage(DeviceCommand.Stage.values()[1 + random.nextInt(4)], clock.instant(), "");
@@ -249,7 +261,9 @@ class TimeTravelPropertyTest {
         });
         lost.forEach(leaf -> twin.ledger().put(new LedgerEntry(leaf.id(), leaf.publicPart(), leaf.privatePart())));
         twin.becomeLeader();
-        assertThat(twin.ledger().readCount()).as("it waited, and did not begin anew").isEqualTo(before);
+        assertThat(twin.ledger().readCount())
+                .as("it waited, and did not begin anew")
+                .isEqualTo(before);
         assertMatchesRecording(twin.readModel());
     }
 

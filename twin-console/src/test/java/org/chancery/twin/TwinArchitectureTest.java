@@ -34,8 +34,7 @@ class TwinArchitectureTest {
     static final ArchRule SQL_ONLY_IN_HISTORY = onlyIn("java.sql..", "..twin.history");
 
     @ArchTest
-    static final ArchRule MQTT_ONLY_IN_INGEST_AND_NGSI =
-            onlyIn("com.hivemq..", "..twin.ingest..", "..twin.ngsi..");
+    static final ArchRule MQTT_ONLY_IN_INGEST_AND_NGSI = onlyIn("com.hivemq..", "..twin.ingest..", "..twin.ngsi..");
 
     @ArchTest
     static final ArchRule NETTY_ONLY_IN_INGEST = onlyIn("io.netty..", "..twin.ingest");

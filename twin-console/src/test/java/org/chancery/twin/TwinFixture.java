@@ -32,7 +32,8 @@ public final class TwinFixture implements AutoCloseable {
     public static TwinFixture start(Path directory, Clock clock, int chapterEvents) {
         FakeSideLedger ledger = new FakeSideLedger();
         ledger.setLeader(Optional.of(directory.toString()));
-        return new TwinFixture(ledger, new TwinConfig(directory, clock), new TwinJournalReplica.Tuning(chapterEvents, Duration.ZERO));
+        return new TwinFixture(
+                ledger, new TwinConfig(directory, clock), new TwinJournalReplica.Tuning(chapterEvents, Duration.ZERO));
     }
 
     private TwinFixture(FakeSideLedger ledger, TwinConfig config, TwinJournalReplica.Tuning tuning) {
@@ -43,7 +44,8 @@ public final class TwinFixture implements AutoCloseable {
     }
 
     private void open() {
-        replica = TwinJournalReplica.start(config, ledger.of(config.directory().toString()), ledger.keys(), () -> {}, tuning);
+        replica = TwinJournalReplica.start(
+                config, ledger.of(config.directory().toString()), ledger.keys(), () -> {}, tuning);
     }
 
     /** Starts a standby node on the same journal. */

@@ -17,8 +17,8 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.engine.EngineException;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Leaf;
+import org.chancery.ledger.LedgerEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,8 @@ class TwinJournalTest {
     }
 
     private static SensorReading reading(int number) {
-        return new SensorReading(METER, CityVocabulary.POWER, NOON.plusMillis(number), number + 0.5, number, ReadingQuality.TRUSTED);
+        return new SensorReading(
+                METER, CityVocabulary.POWER, NOON.plusMillis(number), number + 0.5, number, ReadingQuality.TRUSTED);
     }
 
     private static List<SensorReading> readings(int from, int to) {
@@ -65,8 +66,8 @@ class TwinJournalTest {
                 .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))
                 .hasSize(2)
                 .doesNotHaveDuplicates()
-                .allMatch(published ->
-                        published.matches("\\{\"at\":\"" + NOON + "\",\"events\":1,\"root\":\"[^\"]{44}\",\"twin\":1}"));
+                .allMatch(published -> published.matches(
+                        "\\{\"at\":\"" + NOON + "\",\"events\":1,\"root\":\"[^\"]{44}\",\"twin\":1}"));
     }
 
     @Test
@@ -95,7 +96,8 @@ class TwinJournalTest {
 
     @Test
     void invalidEventRejectsItsWholeCall() {
-        TwinEvent notANumber = new SensorReading(METER, CityVocabulary.POWER, NOON, Double.NaN, 1, ReadingQuality.TRUSTED);
+        TwinEvent notANumber =
+                new SensorReading(METER, CityVocabulary.POWER, NOON, Double.NaN, 1, ReadingQuality.TRUSTED);
         TwinEvent tooLarge = new TwinEvent.DocumentStored("shelf", "key", Optional.of("x".repeat(4 << 20)));
         for (TwinEvent wrong : List.of(notANumber, tooLarge)) {
             assertThatThrownBy(() -> twin.append(reading(1), wrong)).isInstanceOf(IllegalArgumentException.class);
@@ -166,7 +168,8 @@ class TwinJournalTest {
         twin.append(reading(1));
         twin.append(reading(2));
         List<Leaf> honest = twin.ledger().leaves();
-        twin.ledger().put(new LedgerEntry(UUID.randomUUID(), "{\"meter\":3}".getBytes(StandardCharsets.UTF_8), new byte[0]));
+        twin.ledger()
+                .put(new LedgerEntry(UUID.randomUUID(), "{\"meter\":3}".getBytes(StandardCharsets.UTF_8), new byte[0]));
         twin.ledger().put(new LedgerEntry(UUID.randomUUID(), honest.get(1).publicPart(), new byte[] {1, 2, 3}));
         twin.ledger()
                 .put(new LedgerEntry(
@@ -181,7 +184,8 @@ class TwinJournalTest {
 
     @Test
     void entryOfALaterVersionStopsTheNodeRatherThanBeLeftOut() {
-        twin.ledger().put(new LedgerEntry(UUID.randomUUID(), "{\"twin\":3}".getBytes(StandardCharsets.UTF_8), new byte[0]));
+        twin.ledger()
+                .put(new LedgerEntry(UUID.randomUUID(), "{\"twin\":3}".getBytes(StandardCharsets.UTF_8), new byte[0]));
         TwinAwait.until("it stops", () -> !twin.journal().isWritable());
         assertThatThrownBy(() -> twin.append(reading(1))).isInstanceOf(EngineException.NoQuorum.class);
     }

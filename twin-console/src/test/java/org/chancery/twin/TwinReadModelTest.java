@@ -50,7 +50,8 @@ class TwinReadModelTest {
     }
 
     private static DeviceCommand command(String id, String value, DeviceCommand.Stage stage) {
-        return new DeviceCommand(id, "case-" + id, LAMP.id(), CityVocabulary.SWITCH, value, stage, NOON.plusNanos(1), "");
+        return new DeviceCommand(
+                id, "case-" + id, LAMP.id(), CityVocabulary.SWITCH, value, stage, NOON.plusNanos(1), "");
     }
 
     private List<SensorReading> history() {
@@ -122,7 +123,8 @@ class TwinReadModelTest {
         assertThat(twin.readModel().at(NOON.minusMillis(1)).entities()).isEmpty();
         assertThat(twin.readModel().at(NOON.plusMillis(59_999)).reported(LAMP.id()))
                 .isEmpty();
-        assertThat(twin.readModel().at(NOON.plusSeconds(60)).reported(LAMP.id())).containsValue(late);
+        assertThat(twin.readModel().at(NOON.plusSeconds(60)).reported(LAMP.id()))
+                .containsValue(late);
     }
 
     @Test
@@ -138,12 +140,16 @@ class TwinReadModelTest {
     void olderOrderThatEndsLateDoesNotReplaceANewerOne() {
         twin.append(command("1", "on", DeviceCommand.Stage.SENT), command("2", "off", DeviceCommand.Stage.SENT));
         twin.restart(() -> {});
-        twin.append(command("2", "off", DeviceCommand.Stage.CONFIRMED), command("1", "on", DeviceCommand.Stage.NOT_APPLIED));
+        twin.append(
+                command("2", "off", DeviceCommand.Stage.CONFIRMED),
+                command("1", "on", DeviceCommand.Stage.NOT_APPLIED));
         assertBeforeAndAfterRestart(() -> {
             assertThat(twin.readModel().now().desired(LAMP.id()))
                     .isEqualTo(Map.of(CityVocabulary.SWITCH, command("2", "off", DeviceCommand.Stage.CONFIRMED)));
             assertThat(twin.readModel().commands("case-1"))
-                    .containsExactly(command("1", "on", DeviceCommand.Stage.SENT), command("1", "on", DeviceCommand.Stage.NOT_APPLIED));
+                    .containsExactly(
+                            command("1", "on", DeviceCommand.Stage.SENT),
+                            command("1", "on", DeviceCommand.Stage.NOT_APPLIED));
         });
     }
 
@@ -182,7 +188,10 @@ class TwinReadModelTest {
     @ParameterizedTest
     @MethodSource("stateChanges")
     void onlyChangeInAChapterSurvivesARestart(TwinEvent change) {
-        twin.append(new TwinEvent.EntityUpserted(LAMP), power(0, 0.1, ReadingQuality.TRUSTED), command("1", "on", DeviceCommand.Stage.SENT));
+        twin.append(
+                new TwinEvent.EntityUpserted(LAMP),
+                power(0, 0.1, ReadingQuality.TRUSTED),
+                command("1", "on", DeviceCommand.Stage.SENT));
         twin.restart(() -> {});
         List<Object> before = currentState();
 

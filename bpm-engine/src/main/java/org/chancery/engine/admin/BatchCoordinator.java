@@ -10,8 +10,9 @@ import java.util.Optional;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.ProcessAdminService.BatchAction;
 import org.chancery.engine.ProcessAdminService.Batch;
+import org.chancery.engine.ProcessAdminService.BatchAction;
+import org.chancery.engine.ProcessAdminService.BatchControl;
 import org.chancery.engine.ProcessAdminService.Cause;
 import org.chancery.engine.ProcessAdminService.DryRun;
 import org.chancery.engine.ProcessAdminService.Item;
@@ -19,7 +20,6 @@ import org.chancery.engine.ProcessAdminService.Mapping;
 import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.ProcessAdminService.Source;
 import org.chancery.engine.ProcessAdminService.State;
-import org.chancery.engine.ProcessAdminService.BatchControl;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.model.DeploymentResourceCache;
 

@@ -11,13 +11,13 @@ import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.ProcessAdminService.BatchAction;
 import org.chancery.engine.ProcessAdminService.Failure;
 import org.chancery.engine.ProcessAdminService.Request;
+import org.chancery.engine.admin.BatchRepository.PendingItem;
+import org.chancery.engine.admin.BatchRepository.StoredBatch;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.admin.BatchRepository.StoredBatch;
-import org.chancery.engine.admin.BatchRepository.PendingItem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,8 +90,8 @@ final class BatchExecutor implements Runnable {
 
     /** @return whether any item was processed */
     private boolean processChunk(StoredBatch stored) {
-        List<PendingItem> items = transactions.run(
-                connection -> new BatchRepository(connection).findPending(stored.batch().id(), CHUNK_SIZE));
+        List<PendingItem> items = transactions.run(connection ->
+                new BatchRepository(connection).findPending(stored.batch().id(), CHUNK_SIZE));
         int processed = 0;
         while (processed < items.size() && processItem(stored, items.get(processed))) {
             processed++;
@@ -129,7 +129,10 @@ final class BatchExecutor implements Runnable {
     private boolean recordFailure(StoredBatch stored, PendingItem item, EngineException rejection) {
         if (rejection instanceof EngineException.Failed) {
             LOG.warn(
-                    "Item {} of batch {} failed", item.position(), stored.batch().id(), rejection);
+                    "Item {} of batch {} failed",
+                    item.position(),
+                    stored.batch().id(),
+                    rejection);
         }
         String code = rejection instanceof EngineException.InvalidInput invalid
                 ? invalid.problems().getFirst().code()
@@ -153,7 +156,8 @@ final class BatchExecutor implements Runnable {
         return true;
     }
 
-    private static void completeItem(Connection connection, StoredBatch stored, PendingItem item, Optional<Failure> failure) {
+    private static void completeItem(
+            Connection connection, StoredBatch stored, PendingItem item, Optional<Failure> failure) {
         if (!new BatchRepository(connection).completeItem(stored.batch().id(), item, failure)) {
             throw new AlreadyDone(WRONG_STATE, Map.of());
         }

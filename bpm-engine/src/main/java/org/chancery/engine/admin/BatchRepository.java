@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.ProcessAdminService.BatchAction;
 import org.chancery.engine.ProcessAdminService.Batch;
+import org.chancery.engine.ProcessAdminService.BatchAction;
 import org.chancery.engine.ProcessAdminService.Failure;
-import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Item;
+import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.ProcessAdminService.State;
 import org.chancery.engine.persistence.Jdbc;
@@ -64,7 +64,8 @@ record BatchRepository(Connection connection) {
                 items.size(),
                 0,
                 0);
-        operation.approval()
+        operation
+                .approval()
                 .ifPresent(approval -> Jdbc.update(
                         connection,
                         "insert into CH_BATCH_MANDATE (BATCH_, ENACTMENT_, PROPOSER_, APPROVER_) values (?, ?, ?, ?)",
@@ -183,7 +184,8 @@ record BatchRepository(Connection connection) {
 
     /** @return whether the batch was in the expected state */
     boolean compareAndSetState(String id, State from, State to) {
-        return Jdbc.update(connection, "update CH_BATCH set STATE_ = ? where ID_ = ? and STATE_ = ?", to, id, from) == 1;
+        return Jdbc.update(connection, "update CH_BATCH set STATE_ = ? where ID_ = ? and STATE_ = ?", to, id, from)
+                == 1;
     }
 
     List<FailedItem> findFailures(String id) {
@@ -247,14 +249,18 @@ record BatchRepository(Connection connection) {
         Role role = Role.valueOf(row.getString("ROLE_"));
         // No groups: a batch never claims or completes tasks.
         Actor actor = new Actor(batch.by(), row.getString("ORG_"), Set.of(role), Set.of());
-        return new StoredBatch(batch, new OperationContext(actor, role, batch.ground(), Optional.of(batch.id()), findReleaseApproval(batch.id())));
+        return new StoredBatch(
+                batch,
+                new OperationContext(
+                        actor, role, batch.ground(), Optional.of(batch.id()), findReleaseApproval(batch.id())));
     }
 
     private Optional<OperationContext.ReleaseApproval> findReleaseApproval(String id) {
         return Jdbc.query(
                         connection,
                         "select ENACTMENT_, PROPOSER_, APPROVER_ from CH_BATCH_MANDATE where BATCH_ = ?",
-                        row -> new OperationContext.ReleaseApproval(row.getString(1), row.getString(2), row.getString(3)),
+                        row -> new OperationContext.ReleaseApproval(
+                                row.getString(1), row.getString(2), row.getString(3)),
                         id)
                 .stream()
                 .findFirst();

@@ -12,13 +12,13 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ProcessAdminService.Mapping;
 import org.chancery.engine.ProcessAdminService.Request;
+import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.model.ProcessOutline.Kind;
+import org.chancery.engine.model.ProcessOutline.Step;
+import org.chancery.engine.model.ProcessStructure;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.model.ProcessStructure;
-import org.chancery.engine.model.ProcessOutline.Kind;
-import org.chancery.engine.model.ProcessOutline.Step;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.impl.bpmn.behavior.ConditionalEventBehavior;
 import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
@@ -66,8 +66,8 @@ final class CaseMigrator {
                 .build()
                 .getInstructions()
                 .forEach(one -> unchanged.put(one.getSourceActivityId(), one.getTargetActivityId()));
-        this.rules =
-                new MigrationMappingRules(ProcessStructure.of(files, from), ProcessStructure.of(files, to), unchanged, request.renamed());
+        this.rules = new MigrationMappingRules(
+                ProcessStructure.of(files, from), ProcessStructure.of(files, to), unchanged, request.renamed());
         this.mapped = rules.mapped();
     }
 
@@ -131,19 +131,22 @@ final class CaseMigrator {
                     .map(report -> report.getMigrationInstruction().getSourceActivityId())
                     .findFirst()
                     .orElse("");
-            throw new NotPermitted("operation.unfit-mapping", Map.of("element", RunningCaseOperations.modelElementId(element)));
+            throw new NotPermitted(
+                    "operation.unfit-mapping", Map.of("element", RunningCaseOperations.modelElementId(element)));
         }
     }
 
     /** Performers are tracked by step id, so renaming a completed step would defeat the four-eyes check. */
     private void requireTraceablePerformers(String process, List<String> tokens) {
         Map<String, Step> before = files.outline(from).steps();
-        Set<String> ahead =
-                CaseModifier.graph(files, to).reachableForward(tokens.stream().map(mapped::get).toList());
+        Set<String> ahead = CaseModifier.graph(files, to)
+                .reachableForward(tokens.stream().map(mapped::get).toList());
         Collection<Step> after = files.outline(to).steps().values();
-        boolean calls = after.stream().anyMatch(step -> step.kind() == Kind.CALL); // a called process may reference any task
+        boolean calls =
+                after.stream().anyMatch(step -> step.kind() == Kind.CALL); // a called process may reference any task
         boolean newBehind = after.stream()
-                .filter(step -> files.outline(to).separatedSteps().contains(step.id()) || calls && step.kind() == Kind.TASK)
+                .filter(step ->
+                        files.outline(to).separatedSteps().contains(step.id()) || calls && step.kind() == Kind.TASK)
                 .anyMatch(step -> !before.containsKey(step.id()) && !ahead.contains(step.id()));
         cases.completed(process).stream()
                 .filter(id -> before.containsKey(id) && before.get(id).kind() == Kind.TASK)

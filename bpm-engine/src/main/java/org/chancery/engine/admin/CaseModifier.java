@@ -7,10 +7,10 @@ import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ProcessAdminService.Modification;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessOutline;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.runtime.ProcessInstanceModificationBuilder;
 
@@ -42,10 +42,16 @@ record CaseModifier(RunningCaseOperations cases, DeploymentResourceCache files) 
         if (file.status() != Status.OPEN && file.status() != Status.SUPPLEMENT_ASKED) {
             throw new NotPermitted("operation.decided", Map.of());
         }
-        apply(connection, operation, file, new Modification(expectedTokens, expectedTokens, rules(file).firstSteps()), "restarted");
+        apply(
+                connection,
+                operation,
+                file,
+                new Modification(expectedTokens, expectedTokens, rules(file).firstSteps()),
+                "restarted");
     }
 
-    private void apply(Connection connection, OperationContext operation, CaseEntity file, Modification move, String type) {
+    private void apply(
+            Connection connection, OperationContext operation, CaseEntity file, Modification move, String type) {
         if (cases.isSuspended(file)) {
             throw new NotPermitted("case.suspended", Map.of());
         }
@@ -61,8 +67,10 @@ record CaseModifier(RunningCaseOperations cases, DeploymentResourceCache files) 
                 .distinct()
                 .filter(token -> move.cancel().contains(RunningCaseOperations.modelElementId(token)))
                 .forEach(change::cancelAllForActivity);
-        Map<String, ProcessOutline.Step> steps = files.outline(file.definitionId()).steps();
-        starts.forEach(id -> change.startBeforeActivity(steps.get(id).multiInstance() ? id + RunningCaseOperations.MULTI_INSTANCE_SUFFIX : id));
+        Map<String, ProcessOutline.Step> steps =
+                files.outline(file.definitionId()).steps();
+        starts.forEach(id -> change.startBeforeActivity(
+                steps.get(id).multiInstance() ? id + RunningCaseOperations.MULTI_INSTANCE_SUFFIX : id));
         operation.record(
                 connection,
                 new CaseEventRecorder(connection, file.rootId())

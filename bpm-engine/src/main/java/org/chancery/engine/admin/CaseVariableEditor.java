@@ -16,15 +16,15 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ProcessAdminService.Lock;
 import org.chancery.engine.ProcessAdminService.Variable;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.InterventionGuard;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseRepository;
 import org.operaton.bpm.engine.history.HistoricTaskInstance;
 
 /** Corrects variables of a case's root process. Only form input can be edited, and the form's validation applies. */
@@ -45,7 +45,13 @@ record CaseVariableEditor(RunningCaseOperations cases, DeploymentResourceCache f
         return new Variable(name, hidden ? "" : format(value), lock);
     }
 
-    void edit(Connection connection, OperationContext operation, String number, String name, String before, String after) {
+    void edit(
+            Connection connection,
+            OperationContext operation,
+            String number,
+            String name,
+            String before,
+            String after) {
         CaseEntity file = cases.lockForChange(connection, operation, number);
         Map.Entry<String, Object> variable = values(file).entrySet().stream()
                 .filter(one -> one.getKey().equals(name))
@@ -57,7 +63,8 @@ record CaseVariableEditor(RunningCaseOperations cases, DeploymentResourceCache f
         if (!format(variable.getValue()).equals(before)) {
             throw new AlreadyDone("operation.value-changed", Map.of());
         }
-        InterventionGuard.requireAllowed(RunningCaseOperations.root(file)); // editing a value counts as involvement in the case
+        InterventionGuard.requireAllowed(
+                RunningCaseOperations.root(file)); // editing a value counts as involvement in the case
         FormField field = findEditableField(file, name).orElseThrow();
         Object value = parseInput(field, after);
         if (format(value).equals(before)) {

@@ -11,10 +11,10 @@ import org.chancery.engine.CaseService;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.ProcessAdminService;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ProcessEngine;
@@ -138,7 +138,10 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public void restart(Actor actor, String caseNumber, List<String> expectedTokens, Reason reason) {
-        change(actor, reason, (connection, operation) -> modifier.restart(connection, operation, caseNumber, expectedTokens));
+        change(
+                actor,
+                reason,
+                (connection, operation) -> modifier.restart(connection, operation, caseNumber, expectedTokens));
     }
 
     @Override
@@ -157,7 +160,11 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
                 actor,
                 reason,
                 (connection, operation) -> ServiceSuspensionRepository.setSuspended(
-                        connection, operation, service, suspended, config.clock().instant()));
+                        connection,
+                        operation,
+                        service,
+                        suspended,
+                        config.clock().instant()));
     }
 
     @Override
@@ -173,7 +180,8 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public void submitBatch(Actor actor, String batch, DryRun dryRun, Reason reason) {
-        OperationContext operation = OperationContext.of(actor, reason, dryRun.request().act());
+        OperationContext operation =
+                OperationContext.of(actor, reason, dryRun.request().act());
         operation.execute(transactions, connection -> batches.create(connection, operation, batch, dryRun));
         batchExecutor.start();
     }
@@ -200,7 +208,8 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
     @Override
     public void controlBatch(Actor actor, String batch, BatchControl command, Reason reason) {
         Batch target = findBatch(actor, batch).orElseThrow(() -> new NotFound("batch", batch));
-        OperationContext operation = OperationContext.of(actor, reason, target.request().act());
+        OperationContext operation =
+                OperationContext.of(actor, reason, target.request().act());
         operation.execute(transactions, connection -> batches.control(connection, operation, batch, command));
         batchExecutor.start();
     }

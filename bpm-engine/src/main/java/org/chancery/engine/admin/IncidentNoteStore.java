@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.ProcessAdminService.Cause;
 import org.chancery.engine.ProcessAdminService.Note;
-import org.chancery.engine.CaseCertificationService;
+import org.chancery.engine.documents.JointKey;
+import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseKeyProvider;
-import org.chancery.engine.persistence.CaseSubjectIds;
 import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.persistence.CaseSubjectIds;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.documents.JointKey;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -31,7 +31,8 @@ import org.chancery.ledger.SubjectKeyStore;
  * data subjects in the cause's oldest cases, so erasing any of them erases the note. A cause may have too many cases
  * for one joint key, so a note that quotes personal data from any of them is also rejected.
  */
-record IncidentNoteStore(TransactionRunner transactions, SubjectKeyStore keys, NonPersonalTextValidator validator, InstantSource clock) {
+record IncidentNoteStore(
+        TransactionRunner transactions, SubjectKeyStore keys, NonPersonalTextValidator validator, InstantSource clock) {
 
     /** Twice the number of cases that the view lists. */
     private static final int MAX_KEY_CASES = 100;
@@ -41,11 +42,17 @@ record IncidentNoteStore(TransactionRunner transactions, SubjectKeyStore keys, N
         CaseKeyProvider caseKeys = new CaseKeyProvider(keys);
         caseKeys.requireNotErased(operation.actor().personId());
         List<String> persons = transactions.run(connection -> dataSubjects(connection, operation, id));
-        JointKey key = new JointKey(caseKeys.allExist(persons) ? caseKeys.requireExisting(persons) : caseKeys.getOrCreate(persons));
+        JointKey key = new JointKey(
+                caseKeys.allExist(persons) ? caseKeys.requireExisting(persons) : caseKeys.getOrCreate(persons));
         operation.execute(transactions, connection -> {
             Cause cause = requireCause(connection, id);
             byte[] plain = validate(connection, cause, text).getBytes(StandardCharsets.UTF_8);
-            upsert(connection, key.encrypt(encryptionContext(id), plain), operation.actor().personId(), clock.instant(), id);
+            upsert(
+                    connection,
+                    key.encrypt(encryptionContext(id), plain),
+                    operation.actor().personId(),
+                    clock.instant(),
+                    id);
             operation.record(
                     connection,
                     new BusinessTransition("incident-noted", clock.instant())
@@ -64,22 +71,21 @@ record IncidentNoteStore(TransactionRunner transactions, SubjectKeyStore keys, N
 
     /** Returns the note on a cause; empty if there is none or one of its subjects was erased. */
     Optional<Note> find(Connection connection, String cause) {
-        record Row( byte[] ciphertext, String by, Instant at) {}
+        record Row(byte[] ciphertext, String by, Instant at) {}
         return Jdbc.query(
                         connection,
                         "select SEALED_, BY_, AT_ from CH_CAUSE_NOTE where CAUSE_ = ?",
-                        row -> new Row(
-                                row.getBytes(1), row.getString(2), Instant.ofEpochMilli(row.getLong(3))),
+                        row -> new Row(row.getBytes(1), row.getString(2), Instant.ofEpochMilli(row.getLong(3))),
                         cause)
                 .stream()
                 .findFirst()
-                .flatMap(row -> decrypt(cause, row.ciphertext())
-                        .map(text -> new Note(text, row.by(), row.at())));
+                .flatMap(row -> decrypt(cause, row.ciphertext()).map(text -> new Note(text, row.by(), row.at())));
     }
 
     private Optional<String> decrypt(String cause, byte[] ciphertext) {
         try {
-            return JointKey.decrypt(keys, encryptionContext(cause), ciphertext).map(text -> new String(text, StandardCharsets.UTF_8));
+            return JointKey.decrypt(keys, encryptionContext(cause), ciphertext)
+                    .map(text -> new String(text, StandardCharsets.UTF_8));
         } catch (EngineException unreadable) {
             // the key store has no quorum, or the row was altered (the audit reports that); still show the incident
             return Optional.empty();
@@ -90,7 +96,9 @@ record IncidentNoteStore(TransactionRunner transactions, SubjectKeyStore keys, N
         Set<String> persons = new HashSet<>(Set.of(operation.actor().personId()));
         for (CaseEntity file : cases(connection, requireCause(connection, id), MAX_KEY_CASES)) {
             persons.add(CaseSubjectIds.of(file).applicant());
-            new PersonalFieldRepository(connection, keys).findAllRows(file.number()).forEach(field -> persons.add(field.personId()));
+            new PersonalFieldRepository(connection, keys)
+                    .findAllRows(file.number())
+                    .forEach(field -> persons.add(field.personId()));
         }
         return persons.stream().filter(person -> !keys.isErased(person)).toList();
     }
@@ -101,7 +109,13 @@ record IncidentNoteStore(TransactionRunner transactions, SubjectKeyStore keys, N
             return validator.validate(connection, cases(connection, cause, Integer.MAX_VALUE), text);
         } catch (InvalidInput invalid) {
             throw new InvalidInput(List.of(new InvalidInput.Problem(
-                    "note", "operation.note", Map.of("min", CaseCertificationService.MIN_REASON_LENGTH, "max", CaseCertificationService.MAX_REASON_LENGTH))));
+                    "note",
+                    "operation.note",
+                    Map.of(
+                            "min",
+                            CaseCertificationService.MIN_REASON_LENGTH,
+                            "max",
+                            CaseCertificationService.MAX_REASON_LENGTH))));
         }
     }
 

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ProcessAdminService.Source;
-import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.admin.IncidentRepository.IncidentRow;
+import org.chancery.engine.gate.BusinessTransition;
 import org.operaton.bpm.engine.ProcessEngine;
 
 /** Inspects and retries incidents. */

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.CaseCertificationService;
+import org.chancery.engine.CaseCertificationService.Finding;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ProcessAdminService.BatchAction;
-import org.chancery.engine.CaseCertificationService;
-import org.chancery.engine.CaseCertificationService.Finding;
 
 /**
  * Records the deviations caused by one migration, case by case through {@link CaseCertificationService}. The usual
@@ -47,7 +47,8 @@ public record MigrationDeviationRecorder(CaseCertificationService certification,
 
     void propose(OperationContext operation, String migration, String number) {
         for (Finding open : findOpenDeviations(operation, migration, number)) {
-            certification.propose(operation.actor(), number, open.ref(), operation.reason().name());
+            certification.propose(
+                    operation.actor(), number, open.ref(), operation.reason().name());
         }
     }
 

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ProcessAdminService.Mapping;
-import org.chancery.engine.model.ProcessStructure;
 import org.chancery.engine.model.ProcessOutline.Step;
+import org.chancery.engine.model.ProcessStructure;
 
 /**
  * Determines which elements may be mapped to which in a migration. An element that keeps its id maps to itself. Only
@@ -25,7 +25,8 @@ final class MigrationMappingRules {
      * @param unchanged the elements that map to themselves
      * @throws NotPermitted if a manual mapping is not allowed
      */
-    MigrationMappingRules(ProcessStructure from, ProcessStructure to, Map<String, String> unchanged, Map<String, String> renamed) {
+    MigrationMappingRules(
+            ProcessStructure from, ProcessStructure to, Map<String, String> unchanged, Map<String, String> renamed) {
         this.from = from;
         this.to = to;
         this.unchanged = unchanged;
@@ -39,7 +40,9 @@ final class MigrationMappingRules {
         }
         mapped.put(element, target);
         if (from.outline().steps().get(element).multiInstance()) {
-            mapped.put(element + RunningCaseOperations.MULTI_INSTANCE_SUFFIX, target + RunningCaseOperations.MULTI_INSTANCE_SUFFIX);
+            mapped.put(
+                    element + RunningCaseOperations.MULTI_INSTANCE_SUFFIX,
+                    target + RunningCaseOperations.MULTI_INSTANCE_SUFFIX);
         }
     }
 
@@ -62,7 +65,9 @@ final class MigrationMappingRules {
         }
         return after.values().stream()
                 .filter(step -> after.containsKey(element) ? step.id().equals(element) : !before.containsKey(step.id()))
-                .filter(step -> step.tag().equals(old.tag()) && step.kind() == old.kind() && step.multiInstance() == old.multiInstance())
+                .filter(step -> step.tag().equals(old.tag())
+                        && step.kind() == old.kind()
+                        && step.multiInstance() == old.multiInstance())
                 .map(Step::id)
                 .toList();
     }

@@ -51,20 +51,29 @@ record ModificationRules(StepGraph graph, List<String> tokens, Set<String> visit
         rejectIfAny("operation.out-of-reach", starts.stream().filter(id -> !canStartAt(id, cancelled)));
         rejectIfAny("operation.carried-out", repeatedSideEffects(starts));
         Set<String> reachable = graph.reachableForward(after);
-        rejectIfAny("operation.passes-duty", graph.pendingMandatorySteps(tokens).stream().filter(id -> !reachable.contains(id)));
+        rejectIfAny(
+                "operation.passes-duty",
+                graph.pendingMandatorySteps(tokens).stream().filter(id -> !reachable.contains(id)));
         Set<String> reachableFromStarts = graph.reachableForward(starts);
-        rejectIfAny("operation.doubles", remaining.stream().filter(id -> reachableFromStarts.contains(id) && !graph.isJoin(id)));
-        rejectIfAny("operation.doubles", starts.stream().filter(id -> !graph.isJoin(id) && countLeadingTo(starts, id) > 1));
+        rejectIfAny(
+                "operation.doubles",
+                remaining.stream().filter(id -> reachableFromStarts.contains(id) && !graph.isJoin(id)));
+        rejectIfAny(
+                "operation.doubles", starts.stream().filter(id -> !graph.isJoin(id) && countLeadingTo(starts, id) > 1));
         // A join counts tokens, not branches, so an extra token would replace an unfinished branch.
         rejectIfAny(
                 "operation.doubles",
                 reachableFromStarts.stream()
-                        .filter(join -> graph.isJoin(join) && countLeadingTo(starts, join) > countLeadingTo(cancelled, join))
-                        .filter(join -> countLeadingTo(after, join) > 1 || !reachableFromStarts.containsAll(graph.predecessors(join))));
+                        .filter(join ->
+                                graph.isJoin(join) && countLeadingTo(starts, join) > countLeadingTo(cancelled, join))
+                        .filter(join -> countLeadingTo(after, join) > 1
+                                || !reachableFromStarts.containsAll(graph.predecessors(join))));
         rejectIfAny(
                 "operation.strands",
                 graph.reachableForward(remaining).stream()
-                        .filter(join -> graph.isJoin(join) && countLeadingTo(cancelled, join) > 0 && !reachableFromStarts.contains(join)));
+                        .filter(join -> graph.isJoin(join)
+                                && countLeadingTo(cancelled, join) > 0
+                                && !reachableFromStarts.contains(join)));
     }
 
     /**
@@ -86,10 +95,11 @@ record ModificationRules(StepGraph graph, List<String> tokens, Set<String> visit
         }
         List<String> others = tokens.stream().filter(token -> !token.equals(id)).toList();
         boolean behind = graph.reachableForward(List.of(id)).stream().anyMatch(tokens::contains);
-        if (graph.reachableForward(others).contains(id) || !behind && graph.reachable(others).contains(id)) {
+        if (graph.reachableForward(others).contains(id)
+                || !behind && graph.reachable(others).contains(id)) {
             return cancelled.stream()
-                    .anyMatch(token ->
-                            !token.equals(id) && graph.reachableBySkipping(token).contains(id));
+                    .anyMatch(token -> !token.equals(id)
+                            && graph.reachableBySkipping(token).contains(id));
         }
         return (visited.contains(id) || tokens.contains(id) || firstSteps().contains(id))
                 && !graph.isJoin(id)

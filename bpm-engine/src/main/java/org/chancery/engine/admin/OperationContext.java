@@ -10,18 +10,18 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ProcessAdminService.BatchAction;
 import org.chancery.engine.ProcessAdminService.Reason;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.gate.ActiveSchemaVersion;
-import org.chancery.engine.identity.ActorContext;
 
 /**
  * The actor, role and reason of an administrative operation.
  *
  * @param batch the batch that the operation belongs to, if any
  */
-record OperationContext(Actor actor, Role role, Reason reason, Optional<String> batch, Optional<ReleaseApproval> approval) {
+record OperationContext(
+        Actor actor, Role role, Reason reason, Optional<String> batch, Optional<ReleaseApproval> approval) {
 
     /** The release whose {@link TransitionalRule} is being applied, with the ids of its proposer and approver. */
     record ReleaseApproval(String releaseId, String proposer, String approver) {}

@@ -10,8 +10,8 @@ import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseRepository;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.history.HistoricActivityInstance;
@@ -67,7 +67,8 @@ record RunningCaseOperations(ProcessEngine engine) {
                 .forEach(suspended ? runtime::suspendProcessInstanceById : runtime::activateProcessInstanceById);
         operation.record(
                 connection,
-                new CaseEventRecorder(connection, file.rootId()).newTransition(suspended ? "case-suspended" : "case-resumed"));
+                new CaseEventRecorder(connection, file.rootId())
+                        .newTransition(suspended ? "case-suspended" : "case-resumed"));
     }
 
     /** Returns the root process instance and the called instances that are still running. */
@@ -85,7 +86,10 @@ record RunningCaseOperations(ProcessEngine engine) {
         ActivityInstance tree = engine.getRuntimeService().getActivityInstance(process);
         return tree == null
                 ? List.of()
-                : tokens(tree).map(RunningCaseOperations::modelElementId).sorted().toList();
+                : tokens(tree)
+                        .map(RunningCaseOperations::modelElementId)
+                        .sorted()
+                        .toList();
     }
 
     /** Returns the engine's activity id for each token. */
@@ -104,7 +108,9 @@ record RunningCaseOperations(ProcessEngine engine) {
 
     /** Returns the elements that the instance has entered. */
     Set<String> visited(String process) {
-        return activityHistory(process).map(activity -> modelElementId(activity.getActivityId())).collect(Collectors.toSet());
+        return activityHistory(process)
+                .map(activity -> modelElementId(activity.getActivityId()))
+                .collect(Collectors.toSet());
     }
 
     /** Returns the elements that the instance has completed at least once. */

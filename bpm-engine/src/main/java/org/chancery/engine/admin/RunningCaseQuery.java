@@ -35,7 +35,9 @@ record RunningCaseQuery(Connection connection) {
         });
         return versions.entrySet().stream()
                 .map(one -> new Service(
-                        one.getKey(), ServiceSuspensionRepository.isSuspended(connection, one.getKey()), List.copyOf(one.getValue())))
+                        one.getKey(),
+                        ServiceSuspensionRepository.isSuspended(connection, one.getKey()),
+                        List.copyOf(one.getValue())))
                 .toList();
     }
 

@@ -6,9 +6,9 @@ import java.util.Map;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.shard.ShardContext;
 
 /**
@@ -38,7 +38,8 @@ public final class ServiceSuspensionRepository {
                 .isEmpty();
     }
 
-    static void setSuspended(Connection connection, OperationContext operation, String service, boolean suspended, Instant now) {
+    static void setSuspended(
+            Connection connection, OperationContext operation, String service, boolean suspended, Instant now) {
         if (Jdbc.query(connection, "select 1 from ACT_RE_PROCDEF where KEY_ = ?", row -> true, service)
                 .isEmpty()) {
             throw new NotFound("service", service);
@@ -53,6 +54,7 @@ public final class ServiceSuspensionRepository {
         }
         operation.record(
                 connection,
-                new BusinessTransition(suspended ? "service-suspended" : "service-resumed", now).with("service", service));
+                new BusinessTransition(suspended ? "service-suspended" : "service-resumed", now)
+                        .with("service", service));
     }
 }

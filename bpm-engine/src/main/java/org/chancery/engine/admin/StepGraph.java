@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.chancery.engine.model.ProcessMetadata.Flow;
 import org.chancery.engine.model.ProcessOutline.Kind;
 import org.chancery.engine.model.ProcessOutline.Step;
-import org.chancery.engine.model.ProcessMetadata.Flow;
 
 /** Computes where a token can go in a process. A path is <i>forward</i> if it uses no flow that closes a loop. */
 final class StepGraph {
@@ -94,7 +94,10 @@ final class StepGraph {
     Set<String> reachableBySkipping(String token) {
         return traverse(
                 List.of(token),
-                current -> is(current, Kind.WORK, Kind.CHOICE) && successors(current).size() == 1 ? successors(current).stream() : Stream.empty());
+                current -> is(current, Kind.WORK, Kind.CHOICE)
+                                && successors(current).size() == 1
+                        ? successors(current).stream()
+                        : Stream.empty());
     }
 
     private Stream<String> withoutBackEdges(String current, Stream<String> next) {
@@ -117,14 +120,17 @@ final class StepGraph {
                     .map(Step::id);
         }
         return step.kind() == Kind.LINK && successors(current).isEmpty()
-                ? referencing(Kind.LINK, step.reference()).filter(other -> !successors(other).isEmpty())
+                ? referencing(Kind.LINK, step.reference())
+                        .filter(other -> !successors(other).isEmpty())
                 : exitTargets(step);
     }
 
     /** A step without outgoing flows ends its subprocess, and the token continues after it. */
     private Stream<String> exitTargets(Step step) {
         List<String> next = successors(step.id());
-        return next.isEmpty() && steps.containsKey(step.parent()) ? exitTargets(steps.get(step.parent())) : next.stream();
+        return next.isEmpty() && steps.containsKey(step.parent())
+                ? exitTargets(steps.get(step.parent()))
+                : next.stream();
     }
 
     private Stream<String> referencing(Kind kind, String reference) {

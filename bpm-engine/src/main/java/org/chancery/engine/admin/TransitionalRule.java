@@ -14,13 +14,13 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ProcessAdminService.Batch;
 import org.chancery.engine.ProcessAdminService.DryRun;
-import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Item;
 import org.chancery.engine.ProcessAdminService.Mapping;
+import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Request;
-import org.chancery.engine.model.ProcessStructure;
 import org.chancery.engine.model.ProcessOutline.Kind;
 import org.chancery.engine.model.ProcessOutline.Step;
+import org.chancery.engine.model.ProcessStructure;
 
 /**
  * A migration that two people approved as part of a release (ADR 0046). It runs as a normal batch on behalf of the
@@ -68,7 +68,8 @@ public record TransitionalRule(String releaseId, String proposer, Actor approver
     }
 
     /** Returns the number of this shard's cases at each element of a version. */
-    public static Map<String, Long> countCasesByElement(Connection connection, ModelRevisionRef.DeployedVersion version) {
+    public static Map<String, Long> countCasesByElement(
+            Connection connection, ModelRevisionRef.DeployedVersion version) {
         return CaseMigrator.findDefinition(connection, version.service(), version.version())
                 .map(definition -> CaseMigrator.countCasesByElement(connection, definition))
                 .orElse(Map.of());
@@ -77,7 +78,9 @@ public record TransitionalRule(String releaseId, String proposer, Actor approver
     /** Returns this shard's parts of a release's batches. */
     public static List<Batch> batches(Connection connection, String releaseId) {
         return new BatchRepository(connection)
-                .findByRelease(releaseId).stream().map(BatchRepository.StoredBatch::batch).toList();
+                .findByRelease(releaseId).stream()
+                        .map(BatchRepository.StoredBatch::batch)
+                        .toList();
     }
 
     /**
@@ -104,10 +107,13 @@ public record TransitionalRule(String releaseId, String proposer, Actor approver
         String id = UUID.nameUUIDFromBytes((releaseId + " " + before.size()).getBytes(StandardCharsets.UTF_8))
                 .toString();
         Role role = approver.hasRole(Role.ADMINISTRATOR) ? Role.ADMINISTRATOR : Role.ANALYST;
-        OperationContext.ReleaseApproval approval = new OperationContext.ReleaseApproval(releaseId, proposer, approver.personId());
-        OperationContext operation = new OperationContext(approver, role, Reason.LAW_CHANGED, Optional.empty(), Optional.of(approval));
+        OperationContext.ReleaseApproval approval =
+                new OperationContext.ReleaseApproval(releaseId, proposer, approver.personId());
+        OperationContext operation =
+                new OperationContext(approver, role, Reason.LAW_CHANGED, Optional.empty(), Optional.of(approval));
         table.insert(id, migration, migration.subject(), operation, now, items);
-        operation.record(connection, BatchCoordinator.createdTransition(id, migration, migration.subject(), items.size(), now));
+        operation.record(
+                connection, BatchCoordinator.createdTransition(id, migration, migration.subject(), items.size(), now));
         return true;
     }
 }

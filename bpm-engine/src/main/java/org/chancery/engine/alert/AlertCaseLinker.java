@@ -38,7 +38,8 @@ record AlertCaseLinker(CityCaseService cityCases) {
                 Map.entry("reason", reason));
         String key = "alert " + alert.id() + " " + alert.caseCount();
         cityCases.open(recorder.actor(), breach.service(), facts, key);
-        CaseEntity caseEntity = cityCases.findCaseNumber(recorder.actor(), key)
+        CaseEntity caseEntity = cityCases
+                .findCaseNumber(recorder.actor(), key)
                 .flatMap(new CaseRepository(recorder.connection())::findByNumber)
                 .orElseThrow();
         recorder.write(

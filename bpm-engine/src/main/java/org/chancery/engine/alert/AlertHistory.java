@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.chancery.engine.AlertService;
 import org.chancery.engine.AlertService.Alert;
 import org.chancery.engine.AlertService.Breach;
-import org.chancery.engine.AlertService.State;
 import org.chancery.engine.AlertService.HistoryEntry;
+import org.chancery.engine.AlertService.State;
 
 /**
  * An alert and its steps up to a given time. The first step raised it.
@@ -78,9 +78,10 @@ record AlertHistory(String id, Breach breach, List<Entry> entries, Map<String, I
         Optional<Entry> assigned = last(AlertEventType.ASSIGNED)
                 .filter(entry -> entry.detail().equals(person))
                 .filter(entry -> entries.subList(entries.lastIndexOf(entry), entries.size()).stream()
-                        .noneMatch(later ->
-                                later.kind() == AlertEventType.ACKNOWLEDGED && later.by().equals(person)));
-        Optional<Entry> escalated = last(AlertEventType.ESCALATED, AlertEventType.OVERDUE).filter(entry -> !isAcknowledged());
+                        .noneMatch(later -> later.kind() == AlertEventType.ACKNOWLEDGED
+                                && later.by().equals(person)));
+        Optional<Entry> escalated =
+                last(AlertEventType.ESCALATED, AlertEventType.OVERDUE).filter(entry -> !isAcknowledged());
         return Stream.concat(assigned.stream(), escalated.stream())
                 .filter(entry -> !entry.by().equals(person))
                 .findFirst();
@@ -97,7 +98,8 @@ record AlertHistory(String id, Breach breach, List<Entry> entries, Map<String, I
     /** See {@link Alert#nextCase}. */
     Optional<Instant> nextCase() {
         return caseNumber()
-                .filter(number -> last(AlertEventType.CLEARED, AlertEventType.LAPSED).isEmpty())
+                .filter(number ->
+                        last(AlertEventType.CLEARED, AlertEventType.LAPSED).isEmpty())
                 .map(caseEndTimes::get)
                 .map(ended -> ended.plus(REOPEN_DELAY.multipliedBy(1L << Math.min(caseCount() - 1, MAX_DOUBLINGS))));
     }
@@ -118,7 +120,9 @@ record AlertHistory(String id, Breach breach, List<Entry> entries, Map<String, I
      */
     boolean isOverdue(Instant now) {
         Instant since = Stream.concat(
-                        entriesOf(AlertEventType.RAISED, AlertEventType.ESCALATED).map(Entry::at), last(AlertEventType.SILENCED).map(AlertHistory::silenceEnd).stream())
+                        entriesOf(AlertEventType.RAISED, AlertEventType.ESCALATED)
+                                .map(Entry::at),
+                        last(AlertEventType.SILENCED).map(AlertHistory::silenceEnd).stream())
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         return state(now) == State.RAISED

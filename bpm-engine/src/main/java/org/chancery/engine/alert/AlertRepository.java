@@ -153,7 +153,8 @@ record AlertRepository(Connection connection) {
                 .collect(toMap(Map.Entry::getKey, end -> Instant.ofEpochMilli(end.getValue())));
     }
 
-    private <T> Map<String, List<T>> readChildRows(String table, Jdbc.RowReader<T> part, long until, String where, Object[] values) {
+    private <T> Map<String, List<T>> readChildRows(
+            String table, Jdbc.RowReader<T> part, long until, String where, Object[] values) {
         record Timed<T>(String alert, long at, T part) {}
         return Jdbc.query(
                         connection,

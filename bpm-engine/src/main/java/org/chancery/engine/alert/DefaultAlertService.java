@@ -16,17 +16,16 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.AlertService;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.RecordId;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.ActiveSchemaVersion;
-import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.organisation.StaffRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 
 /** Implements {@link AlertService} for one engine. */
 public final class DefaultAlertService implements AlertService {
@@ -51,7 +50,11 @@ public final class DefaultAlertService implements AlertService {
             Stream.<Lock>generate(ReentrantLock::new).limit(64).toList();
 
     /** @param reasonValidator normalises a reason and rejects one that appears to identify a person */
-    public DefaultAlertService(TransactionRunner transactions, CityCaseService cityCases, UnaryOperator<String> reasonValidator, InstantSource clock) {
+    public DefaultAlertService(
+            TransactionRunner transactions,
+            CityCaseService cityCases,
+            UnaryOperator<String> reasonValidator,
+            InstantSource clock) {
         this.transactions = transactions;
         this.cases = new AlertCaseLinker(cityCases);
         this.reasonValidator = reasonValidator;
@@ -71,7 +74,7 @@ public final class DefaultAlertService implements AlertService {
     private List<AlertHistory> loadActive(Optional<Instant> moment) {
         return transactions.run(connection -> {
             AlertRepository table = new AlertRepository(connection);
-            return  moment.map(table::findActiveAt).orElseGet(table::findActive);
+            return moment.map(table::findActiveAt).orElseGet(table::findActive);
         });
     }
 
@@ -84,7 +87,9 @@ public final class DefaultAlertService implements AlertService {
     @Override
     public List<HistoryEntry> history(Actor actor, String id) {
         CityServices.requireReadAccess(actor);
-        return load(id).entries().stream().map(AlertHistory.Entry::toHistoryEntry).toList();
+        return load(id).entries().stream()
+                .map(AlertHistory.Entry::toHistoryEntry)
+                .toList();
     }
 
     @Override
@@ -95,7 +100,11 @@ public final class DefaultAlertService implements AlertService {
         Instant now = clock.instant();
         return loadActive(Optional.empty()).stream()
                 .filter(history -> history.activeSilence(now).isEmpty())
-                .flatMap(history -> history.findCallout(actor.personId()).map(cause -> Map.entry(history.toAlert(now), cause)).stream())
+                .flatMap(history ->
+                        history
+                                .findCallout(actor.personId())
+                                .map(cause -> Map.entry(history.toAlert(now), cause))
+                                .stream())
                 .sorted(Map.Entry.comparingByKey(MOST_URGENT_FIRST))
                 .map(call -> new Callout(call.getKey().id(), call.getValue().toHistoryEntry()))
                 .toList();
@@ -118,16 +127,19 @@ public final class DefaultAlertService implements AlertService {
                 throw new AlreadyDone("alert.standing", Map.of());
             }
             recorder.repository().insert(recorder.alert(), breach, recorder.now());
-            recorder.repository().insertMembers(recorder.alert(), 0, newMembers(List.of(), breach.members()), recorder.now());
+            recorder.repository()
+                    .insertMembers(recorder.alert(), 0, newMembers(List.of(), breach.members()), recorder.now());
             recorder.write(
                     AlertEventType.RAISED,
                     "",
                     "",
-                    transition -> transition.with("rule", breach.rule())
+                    transition -> transition
+                            .with("rule", breach.rule())
                             .with("priority", breach.priority())
                             .with("evidence", breach.evidence())
                             .withCommitment("subject", breach.subject()));
-            before.flatMap(it -> it.activeSilence(recorder.now())).ifPresent(it -> recordSilence(recorder, it.detail(), it.reason()));
+            before.flatMap(it -> it.activeSilence(recorder.now()))
+                    .ifPresent(it -> recordSilence(recorder, it.detail(), it.reason()));
         });
     }
 
@@ -138,7 +150,8 @@ public final class DefaultAlertService implements AlertService {
         updateActive(twin, id, (recorder, history) -> {
             List<String> added = newMembers(history.breach().members(), members);
             if (!added.isEmpty()) {
-                recorder.repository().insertMembers(id, history.breach().members().size(), added, recorder.now());
+                recorder.repository()
+                        .insertMembers(id, history.breach().members().size(), added, recorder.now());
                 recorder.write(AlertEventType.JOINED, "", "", transition -> transition.with("count", added.size()));
             }
         });
@@ -166,7 +179,8 @@ public final class DefaultAlertService implements AlertService {
         requireOperator(operator);
         String validReason = validateOptionalReason(reason);
         updateActive(operator, id, (recorder, history) -> {
-            if (!history.isAcknowledged() || history.findCallout(operator.personId()).isPresent()) {
+            if (!history.isAcknowledged()
+                    || history.findCallout(operator.personId()).isPresent()) {
                 recorder.write(AlertEventType.ACKNOWLEDGED, validReason);
             } else if (!validReason.isEmpty()) { // already acknowledged by a colleague, but record this reason too
                 requireBelowStepLimit(history);
@@ -189,7 +203,11 @@ public final class DefaultAlertService implements AlertService {
                 throw invalid("person", "alert.no-operator", Map.of());
             }
             if (!history.toAlert(recorder.now()).assignee().equals(Optional.of(person)) || !validReason.isEmpty()) {
-                recorder.write(AlertEventType.ASSIGNED, validReason, person, transition -> transition.withPerson("to", person));
+                recorder.write(
+                        AlertEventType.ASSIGNED,
+                        validReason,
+                        person,
+                        transition -> transition.withPerson("to", person));
             }
         });
     }
@@ -294,7 +312,8 @@ public final class DefaultAlertService implements AlertService {
                     () -> ActorContext.runAs(
                             actor,
                             () -> transactions.run(connection -> {
-                                step.accept(new AlertEventRecorder(connection, actor, alert.orElse(id), clock.instant()));
+                                step.accept(
+                                        new AlertEventRecorder(connection, actor, alert.orElse(id), clock.instant()));
                                 return id;
                             })));
         } finally {

@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.task.ActorAuthority;
 import org.operaton.bpm.engine.TaskService;
 import org.operaton.bpm.engine.task.Task;
@@ -57,7 +57,9 @@ public final class CaseAccessPolicy {
 
         /** Returns whether the user may see the non-public value with this name. */
         public boolean canSee(String name) {
-            return knownFields.map(keys -> keys.contains(PersonalFieldRepository.fieldKey(name))).orElse(true);
+            return knownFields
+                    .map(keys -> keys.contains(PersonalFieldRepository.fieldKey(name)))
+                    .orElse(true);
         }
 
         /**
@@ -73,7 +75,8 @@ public final class CaseAccessPolicy {
     /** @return empty if the actor may not see the case */
     public Optional<Visibility> visibility(Actor actor, CaseEntity file, CaseRepository cases) {
         return baseVisibility(actor, file, cases)
-                .map(visibility -> visibility.allPersonal() || visibility.knownFields().isEmpty() && !isInvolved(actor, file, cases)
+                .map(visibility -> visibility.allPersonal()
+                                || visibility.knownFields().isEmpty() && !isInvolved(actor, file, cases)
                         ? visibility
                         : new Visibility(false, shownByOpenTasks(actor, file), visibility.knownFields()));
     }
@@ -141,11 +144,14 @@ public final class CaseAccessPolicy {
         for (Task task : tasks.createTaskQuery()
                 .processInstanceBusinessKey(file.number())
                 .list()) {
-            TaskAssignment assignment = TaskAssignment.of(tasks.getIdentityLinksForTask(task.getId()), task.getAssignee());
+            TaskAssignment assignment =
+                    TaskAssignment.of(tasks.getIdentityLinksForTask(task.getId()), task.getAssignee());
             String form =
                     files.process(task.getProcessDefinitionId()).taskForms().get(task.getTaskDefinitionKey());
             if (form != null
-                    && !ActorAuthority.of(actor).workScopesFor(assignment, Optional.of(file)).isEmpty()) {
+                    && !ActorAuthority.of(actor)
+                            .workScopesFor(assignment, Optional.of(file))
+                            .isEmpty()) {
                 files.form(task.getProcessDefinitionId(), form).fields().stream()
                         .map(FormField::key)
                         .forEach(shown::add);

@@ -14,10 +14,10 @@ import org.chancery.engine.BacktestService.Assumption;
 import org.chancery.engine.BacktestService.CaseResult;
 import org.chancery.engine.BacktestService.Change;
 import org.chancery.engine.BacktestService.Count;
-import org.chancery.engine.BacktestService.Uncertainty;
 import org.chancery.engine.BacktestService.Kind;
 import org.chancery.engine.BacktestService.Result;
 import org.chancery.engine.BacktestService.Summary;
+import org.chancery.engine.BacktestService.Uncertainty;
 import org.chancery.engine.BacktestService.Verdict;
 
 /** Aggregates the case results of a run. Written by the run's thread and read only after it finishes. */
@@ -30,7 +30,12 @@ final class BacktestAggregator {
      * @param hidden whether the files read a withheld fact of the case
      * @param usedStatistics whether the result may change once more cases are observed
      */
-    record Evaluation(CaseResult result, Optional<Duration> durationChange, Set<Assumption> assumptions, boolean hidden, boolean usedStatistics) {}
+    record Evaluation(
+            CaseResult result,
+            Optional<Duration> durationChange,
+            Set<Assumption> assumptions,
+            boolean hidden,
+            boolean usedStatistics) {}
 
     private final Map<Verdict, Integer> verdicts = new EnumMap<>(Verdict.class);
     private final Map<Change, Integer> kinds = new HashMap<>();

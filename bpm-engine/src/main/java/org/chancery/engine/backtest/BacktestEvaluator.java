@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.BacktestService.CaseResult;
-import org.chancery.engine.BacktestService.Uncertainty;
 import org.chancery.engine.BacktestService.Reason;
+import org.chancery.engine.BacktestService.Uncertainty;
 import org.chancery.engine.BacktestService.Verdict;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.backtest.BacktestAggregator.Evaluation;
 
 /** Simulates each case under its own version, the active version and the draft. Not thread-safe. */
@@ -49,7 +49,9 @@ final class BacktestEvaluator {
                 if (firstPass) {
                     context.statistics().observe(recordedCase, original);
                 }
-                SimulationResult before = original.hash.equals(active.hash) ? reproduction : CaseSimulator.simulate(context, recordedCase, original, active);
+                SimulationResult before = original.hash.equals(active.hash)
+                        ? reproduction
+                        : CaseSimulator.simulate(context, recordedCase, original, active);
                 return compare(candidate, recordedCase, original, before);
             }
             uncertainty = reproduction.uncertainty.filter(cause -> cause.reason() == Reason.NOT_INTERPRETED);
@@ -58,32 +60,50 @@ final class BacktestEvaluator {
         return undecided(candidate, recordedCase, uncertainty.orElse(new Uncertainty(fallback, "", "")));
     }
 
-    private Evaluation compare(BacktestCandidate candidate, RecordedCase recordedCase, SimulationPlan original, SimulationResult before) {
+    private Evaluation compare(
+            BacktestCandidate candidate, RecordedCase recordedCase, SimulationPlan original, SimulationResult before) {
         if (before.uncertainty.isPresent()) {
-            CaseResult result = undecided(candidate, recordedCase, before.uncertainty.get()).result();
+            CaseResult result =
+                    undecided(candidate, recordedCase, before.uncertainty.get()).result();
             return new Evaluation(result, Optional.empty(), Set.of(), before.readWithheld, before.usedStatistics);
         }
         SimulationResult after = CaseSimulator.simulate(context, recordedCase, original, draft);
-        SimulationDiff diff =
-                new SimulationDiff(before, after, original.model().publicFacts(), recordedCase.process.start.at(), context.now());
+        SimulationDiff diff = new SimulationDiff(
+                before, after, original.model().publicFacts(), recordedCase.process.start.at(), context.now());
         Optional<Uncertainty> uncertainty = after.uncertainty;
         if (uncertainty.isEmpty() && diff.differences().isEmpty()) {
             uncertainty = after.findChangedHandlerInput(before)
                     .map(element -> new Uncertainty(Reason.UNKNOWN_WORK, element, ""))
-                    .or(() -> recordedCase.hasEnded() ? Optional.empty() : Optional.of(new Uncertainty(Reason.OPEN, "", "")));
+                    .or(() -> recordedCase.hasEnded()
+                            ? Optional.empty()
+                            : Optional.of(new Uncertainty(Reason.OPEN, "", "")));
         }
-        Verdict verdict = uncertainty.isPresent() ? Verdict.UNDECIDED : recordedCase.hasEnded() ? diff.verdict() : Verdict.CHANGED;
+        Verdict verdict = uncertainty.isPresent()
+                ? Verdict.UNDECIDED
+                : recordedCase.hasEnded() ? diff.verdict() : Verdict.CHANGED;
         return new Evaluation(
-                new CaseResult(candidate.number(), candidate.submittedAt(), !recordedCase.hasEnded(), verdict, diff.differences(), uncertainty),
+                new CaseResult(
+                        candidate.number(),
+                        candidate.submittedAt(),
+                        !recordedCase.hasEnded(),
+                        verdict,
+                        diff.differences(),
+                        uncertainty),
                 diff.durationChange(),
                 after.assumptions,
                 before.readWithheld || after.readWithheld,
                 before.usedStatistics || after.usedStatistics);
     }
 
-    private static Evaluation undecided(BacktestCandidate candidate, RecordedCase recordedCase, Uncertainty uncertainty) {
+    private static Evaluation undecided(
+            BacktestCandidate candidate, RecordedCase recordedCase, Uncertainty uncertainty) {
         CaseResult result = new CaseResult(
-                candidate.number(), candidate.submittedAt(), !recordedCase.hasEnded(), Verdict.UNDECIDED, List.of(), Optional.of(uncertainty));
+                candidate.number(),
+                candidate.submittedAt(),
+                !recordedCase.hasEnded(),
+                Verdict.UNDECIDED,
+                List.of(),
+                Optional.of(uncertainty));
         return new Evaluation(result, Optional.empty(), Set.of(), false, false);
     }
 
@@ -94,8 +114,9 @@ final class BacktestEvaluator {
         }
         return versions.computeIfAbsent(candidate.shard().name() + ":" + version, key -> {
             try {
-                return Optional.of(
-                        new SimulationPlan(service, candidate.shard().models().files(new ModelRevisionRef.DeployedVersion(service, version))));
+                return Optional.of(new SimulationPlan(
+                        service,
+                        candidate.shard().models().files(new ModelRevisionRef.DeployedVersion(service, version))));
             } catch (EngineException.NotPermitted unreadable) {
                 return Optional.empty();
             }

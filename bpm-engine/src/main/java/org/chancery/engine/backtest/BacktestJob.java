@@ -35,7 +35,8 @@ final class BacktestJob {
     private volatile Optional<Result> result = Optional.empty();
     private volatile State state = State.RUNNING;
 
-    BacktestJob(String startedBy, String filesHash, ModelRevisionRef.DeployedVersion baseline, Instant started, int total) {
+    BacktestJob(
+            String startedBy, String filesHash, ModelRevisionRef.DeployedVersion baseline, Instant started, int total) {
         this.startedBy = startedBy;
         this.filesHash = filesHash;
         this.baseline = baseline;
@@ -58,7 +59,8 @@ final class BacktestJob {
     }
 
     /** @return the cases deferred until all others have been observed */
-    private List<BacktestCandidate> evaluateAll(BacktestEvaluator evaluator, List<BacktestCandidate> cases, boolean firstPass) {
+    private List<BacktestCandidate> evaluateAll(
+            BacktestEvaluator evaluator, List<BacktestCandidate> cases, boolean firstPass) {
         List<BacktestCandidate> postponed = new ArrayList<>();
         for (int i = 0; i < cases.size() && !cancelled; i++) {
             BacktestAggregator.Evaluation evaluation = evaluator.evaluate(cases.get(i), firstPass);
@@ -80,7 +82,15 @@ final class BacktestJob {
 
     Run snapshot() {
         State current = state;
-        return new Run(id, startedBy, started, baseline, current, done, total, current == State.FINISHED ? result : Optional.empty());
+        return new Run(
+                id,
+                startedBy,
+                started,
+                baseline,
+                current,
+                done,
+                total,
+                current == State.FINISHED ? result : Optional.empty());
     }
 
     /** Returns the case results; empty until the run has finished. */

@@ -4,8 +4,8 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 

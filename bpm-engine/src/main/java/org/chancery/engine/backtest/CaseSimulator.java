@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.BacktestService.Reason;
-import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.BusinessCalendar;
+import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.backtest.StepEffect.Assigned;
 import org.chancery.engine.conformance.FeelEvaluator;
@@ -21,7 +21,8 @@ import org.chancery.engine.conformance.ProcessNode.Trigger;
 final class CaseSimulator {
 
     /** @param now the time up to which an open case is simulated */
-    record Context(FeelEvaluator feel, Optional<BusinessCalendar> calendar, ObservedStepStatistics statistics, Instant now) {}
+    record Context(
+            FeelEvaluator feel, Optional<BusinessCalendar> calendar, ObservedStepStatistics statistics, Instant now) {}
 
     /** Maximum number of tokens per scope. It stops unbounded forking early. */
     private static final int MAX_TOKENS = 500;
@@ -37,7 +38,8 @@ final class CaseSimulator {
     private final SimulationToken root;
     private final Map<String, Integer> visited = new HashMap<>();
 
-    private CaseSimulator(Context context, RecordedCase recordedCase, SimulationPlan originalPlan, SimulationPlan plan) {
+    private CaseSimulator(
+            Context context, RecordedCase recordedCase, SimulationPlan originalPlan, SimulationPlan plan) {
         this.plan = plan;
         this.recordedCase = recordedCase;
         horizon = context.now();
@@ -50,7 +52,8 @@ final class CaseSimulator {
     }
 
     /** @param originalPlan the version under which the case was recorded */
-    static SimulationResult simulate(Context context, RecordedCase recordedCase, SimulationPlan originalPlan, SimulationPlan plan) {
+    static SimulationResult simulate(
+            Context context, RecordedCase recordedCase, SimulationPlan originalPlan, SimulationPlan plan) {
         CaseSimulator simulator = new CaseSimulator(context, recordedCase, originalPlan, plan);
         try {
             simulator.run();
@@ -63,13 +66,15 @@ final class CaseSimulator {
     private void run() {
         stepResults.requireSameListeners(root.node.id());
         stepResults.applicationEffects(startScope(root)).forEach(effect -> apply(effect, root));
-        recordedCase.clockEvents.forEach(event -> scheduler.scheduleAt(event.at(), event.leaf(), root, () -> updateDeadlines(outcome.slaClock.apply(event))));
+        recordedCase.clockEvents.forEach(event -> scheduler.scheduleAt(
+                event.at(), event.leaf(), root, () -> updateDeadlines(outcome.slaClock.apply(event))));
         Optional<Instant> until = recordedCase.hasEnded() ? Optional.empty() : Optional.of(horizon);
         while (!root.isRemoved() && (scheduler.runImmediate() || joinInclusive(root) || scheduler.advance(until))) {
             waitStates.reevaluateConditions();
         }
         if (!root.isRemoved() && recordedCase.hasEnded()) {
-            throw new UndecidedException(Reason.STUCK, root.children.getFirst().node.id());
+            throw new UndecidedException(
+                    Reason.STUCK, root.children.getFirst().node.id());
         }
     }
 

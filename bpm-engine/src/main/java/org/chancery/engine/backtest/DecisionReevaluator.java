@@ -9,15 +9,15 @@ import java.util.function.Function;
 import org.chancery.engine.DecisionReevaluation;
 import org.chancery.engine.DecisionReevaluation.Finding;
 import org.chancery.engine.DecisionReevaluation.State;
+import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.engine.conformance.DmnDecision;
+import org.chancery.engine.conformance.ExpressionResult;
+import org.chancery.engine.conformance.FeelEvaluator;
+import org.chancery.engine.conformance.RecordedValues;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.conformance.DmnDecision;
-import org.chancery.engine.conformance.FeelEvaluator;
-import org.chancery.engine.conformance.ExpressionResult;
-import org.chancery.engine.conformance.RecordedValues;
-import org.chancery.engine.gate.RecordDigests;
-import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
@@ -26,7 +26,8 @@ import org.chancery.ledger.Ledger;
  *
  * @param decryptor decrypts a leaf's private part
  */
-public record DecisionReevaluator(TransactionRunner transactions, Ledger ledger, Function<Leaf, Optional<PrivatePart>> decryptor) {
+public record DecisionReevaluator(
+        TransactionRunner transactions, Ledger ledger, Function<Leaf, Optional<PrivatePart>> decryptor) {
 
     private static final String INPUTS = "inputs.";
     private static final String OUTPUTS = "outputs.";
@@ -52,7 +53,8 @@ public record DecisionReevaluator(TransactionRunner transactions, Ledger ledger,
         return results;
     }
 
-    private DecisionReevaluation reevaluate(RecordedTransition entry, FeelEvaluator feel, SimulatedVariables variables, Visibility visibility) {
+    private DecisionReevaluation reevaluate(
+            RecordedTransition entry, FeelEvaluator feel, SimulatedVariables variables, Visibility visibility) {
         String key = entry.members().path("decision").path("key").asText();
         int version = entry.members().path("decision").path("version").asInt();
         String hash = entry.members().path("decision").path("model").asText();
@@ -66,7 +68,8 @@ public record DecisionReevaluator(TransactionRunner transactions, Ledger ledger,
                 ? Finding.TABLE_CHANGED
                 : !intact
                         ? Finding.VALUE_CHANGED
-                        : reevaluated.map(decided -> decided.matches(recorded) ? Finding.SAME : Finding.DIFFERENT)
+                        : reevaluated
+                                .map(decided -> decided.matches(recorded) ? Finding.SAME : Finding.DIFFERENT)
                                 .orElse(Finding.NOT_COMPUTED);
         VisibleDecision shown = new VisibleDecision(entry, recorded, visibility);
         return new DecisionReevaluation(
@@ -109,7 +112,8 @@ public record DecisionReevaluator(TransactionRunner transactions, Ledger ledger,
         }
         try {
             EvaluatedDecision decided = EvaluatedDecision.of(feel, "", decision, inputs, variables.facts());
-            decided.exported().forEach((name, value) -> variables.setLocal(new StepEffect.Assigned(name, value, false)));
+            decided.exported()
+                    .forEach((name, value) -> variables.setLocal(new StepEffect.Assigned(name, value, false)));
             return Optional.of(decided);
         } catch (UndecidedException notComputed) {
             return Optional.empty();
@@ -135,8 +139,9 @@ public record DecisionReevaluator(TransactionRunner transactions, Ledger ledger,
                     .map(name -> {
                         String path = OUTPUTS + name;
                         Object original = recorded.get(path);
-                        String current =
-                                reevaluated.map(decided -> text(path, decided.outputInRecordedForm(name, original))).orElse("");
+                        String current = reevaluated
+                                .map(decided -> text(path, decided.outputInRecordedForm(name, original)))
+                                .orElse("");
                         return new DecisionReevaluation.Output(name, state(path), text(path, original), current);
                     })
                     .toList();
@@ -159,7 +164,9 @@ public record DecisionReevaluator(TransactionRunner transactions, Ledger ledger,
             if (recorded.get(path) == SimulatedVariables.UNKNOWN) {
                 return State.CHANGED;
             }
-            return !transition.committedNames().contains(path) ? State.PUBLIC : visibility.canSeeWithheld(path) ? State.PROVEN : State.WITHHELD;
+            return !transition.committedNames().contains(path)
+                    ? State.PUBLIC
+                    : visibility.canSeeWithheld(path) ? State.PROVEN : State.WITHHELD;
         }
 
         private boolean isShown(String path) {

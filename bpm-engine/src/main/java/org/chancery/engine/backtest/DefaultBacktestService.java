@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.BusinessCalendar;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.conformance.FeelEvaluator;
 import org.chancery.engine.draft.WorkbenchPermissions;
 import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.shard.JurisdictionMap;
 import org.chancery.engine.shard.LocalShardReplicas;
 import org.chancery.engine.shard.ShardReplica;
@@ -35,7 +35,11 @@ public final class DefaultBacktestService implements BacktestService {
     /** Newest first. */
     private final List<BacktestJob> jobs = new ArrayList<>();
 
-    public DefaultBacktestService(DefaultModelService models, LocalShardReplicas shards, Optional<BusinessCalendar> calendar, InstantSource clock) {
+    public DefaultBacktestService(
+            DefaultModelService models,
+            LocalShardReplicas shards,
+            Optional<BusinessCalendar> calendar,
+            InstantSource clock) {
         this.models = models;
         this.shards = shards;
         this.calendar = calendar;
@@ -66,8 +70,9 @@ public final class DefaultBacktestService implements BacktestService {
     }
 
     private synchronized void register(BacktestJob job) {
-        List<BacktestJob> ended =
-                jobs.stream().filter(other -> other.snapshot().state() != State.RUNNING).toList();
+        List<BacktestJob> ended = jobs.stream()
+                .filter(other -> other.snapshot().state() != State.RUNNING)
+                .toList();
         if (jobs.size() - ended.size() >= MAX_CONCURRENT) {
             throw new NotPermitted("backtest.busy", Map.of());
         }

@@ -49,10 +49,12 @@ record ElementDetails(
                 .findFirst()
                 .orElse(element);
         Map<String, String> properties = new TreeMap<>();
-        extensions(element, "property").forEach(item -> properties.put(attribute(item, "name"), attribute(item, "value")));
+        extensions(element, "property")
+                .forEach(item -> properties.put(attribute(item, "name"), attribute(item, "value")));
         String handler = extension(event, "delegateExpression").replaceAll("[#${}\\s]", "");
         String topic = extension(event, "topic");
-        List<String> listeners = Stream.concat(extensions(element, "executionListener"), extensions(element, "taskListener"))
+        List<String> listeners = Stream.concat(
+                        extensions(element, "executionListener"), extensions(element, "taskListener"))
                 .map(item -> attribute(item, "event") + attribute(item, "delegateExpression"))
                 .toList();
         Set<String> resultVariables = new HashSet<>(forms.getOrDefault(extension(element, "formRef"), Set.of()));

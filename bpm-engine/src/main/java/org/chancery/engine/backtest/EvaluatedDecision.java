@@ -12,8 +12,8 @@ import org.chancery.engine.conformance.DmnDecision;
 import org.chancery.engine.conformance.DmnEvaluator;
 import org.chancery.engine.conformance.DmnEvaluator.Hit;
 import org.chancery.engine.conformance.EvaluationFacts;
-import org.chancery.engine.conformance.FeelEvaluator;
 import org.chancery.engine.conformance.ExpressionResult;
+import org.chancery.engine.conformance.FeelEvaluator;
 import org.chancery.engine.conformance.RecordedValues;
 
 /**
@@ -35,7 +35,12 @@ record EvaluatedDecision(
      * @param inputs by column id
      * @throws UndecidedException if the result depends on an unknown value or the engine would fail
      */
-    static EvaluatedDecision of(FeelEvaluator feel, String element, DmnDecision decision, Map<String, ExpressionResult> inputs, EvaluationFacts facts) {
+    static EvaluatedDecision of(
+            FeelEvaluator feel,
+            String element,
+            DmnDecision decision,
+            Map<String, ExpressionResult> inputs,
+            EvaluationFacts facts) {
         if (decision.outputs().isEmpty() || decision.rows().stream().anyMatch(row -> isRagged(decision, row))) {
             throw new UndecidedException(Reason.NOT_INTERPRETED, element);
         }
@@ -84,7 +89,8 @@ record EvaluatedDecision(
         return recorded.entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith("outputs."))
                 .allMatch(entry -> RecordedValues.areEqual(
-                        entry.getValue(), outputInRecordedForm(entry.getKey().substring("outputs.".length()), entry.getValue())));
+                        entry.getValue(),
+                        outputInRecordedForm(entry.getKey().substring("outputs.".length()), entry.getValue())));
     }
 
     /** Returns an output in the recorded shape; records hold either the final result or each rule's value. */

@@ -22,13 +22,16 @@ final class ObservedStepStatistics {
 
     /** @param originalModel the case's version */
     void observe(RecordedCase recordedCase, SimulationPlan originalModel) {
-        recordedCase.activities.forEach((element, activities) -> originalModel.detail(element)
-                .ifPresent(detail ->
-                        activities.stream().filter(RecordedCase.Activity::isCompleted).forEach(activity -> observe(element, detail, activity))));
+        recordedCase.activities.forEach((element, activities) -> originalModel
+                .detail(element)
+                .ifPresent(detail -> activities.stream()
+                        .filter(RecordedCase.Activity::isCompleted)
+                        .forEach(activity -> observe(element, detail, activity))));
     }
 
     private void observe(String element, ElementDetails detail, RecordedCase.Activity activity) {
-        List<Duration> samples = durations.computeIfAbsent(List.of(element, detail.signature()), key -> new ArrayList<>());
+        List<Duration> samples =
+                durations.computeIfAbsent(List.of(element, detail.signature()), key -> new ArrayList<>());
         if (samples.size() < MAX_SAMPLES) {
             samples.add(activity.duration(Instant.EPOCH));
         }
@@ -50,7 +53,8 @@ final class ObservedStepStatistics {
 
     /** Returns the variables that a handler sets; empty if it was never observed or has other effects. */
     Optional<Set<String>> variablesSetBy(String handler) {
-        return Optional.ofNullable(variablesByHandler.get(handler)).filter(names -> !decidingHandlers.contains(handler));
+        return Optional.ofNullable(variablesByHandler.get(handler))
+                .filter(names -> !decidingHandlers.contains(handler));
     }
 
     static Optional<Duration> median(List<Duration> all) {

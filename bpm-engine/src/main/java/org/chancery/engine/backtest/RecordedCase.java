@@ -30,12 +30,14 @@ final class RecordedCase {
         }
 
         boolean isCompleted() {
-            return end.filter(transition -> !transition.type().equals("cancelled")).isPresent();
+            return end.filter(transition -> !transition.type().equals("cancelled"))
+                    .isPresent();
         }
 
         /** @param now the end time to use if the instance is still active */
         Duration duration(Instant now) {
-            Duration elapsed = Duration.between(start.at(), end.map(RecordedTransition::at).orElse(now));
+            Duration elapsed =
+                    Duration.between(start.at(), end.map(RecordedTransition::at).orElse(now));
             return elapsed.isNegative() ? Duration.ZERO : elapsed;
         }
 
@@ -86,7 +88,9 @@ final class RecordedCase {
 
     /** @param occurrence zero-based */
     Optional<Activity> activity(String element, int occurrence) {
-        return occurrence < activitiesAt(element).size() ? Optional.of(activitiesAt(element).get(occurrence)) : Optional.empty();
+        return occurrence < activitiesAt(element).size()
+                ? Optional.of(activitiesAt(element).get(occurrence))
+                : Optional.empty();
     }
 
     boolean hasEnded() {
@@ -108,10 +112,12 @@ final class RecordedCase {
                 status = Status.valueOf(transition.fact("status"));
                 add(new StepEffect.StatusSet(status));
             }
-            case "clock-started" -> add(new StepEffect.ClockStarted(parseDays(transition, "promised"), parseDays(transition, "statutory"), true));
+            case "clock-started" ->
+                add(new StepEffect.ClockStarted(
+                        parseDays(transition, "promised"), parseDays(transition, "statutory"), true));
             case "deadlines" -> {
-                dates = Optional.of(
-                        new StepEffect.DeadlinesSet(Instant.parse(transition.fact("promised")), Instant.parse(transition.fact("statutory"))));
+                dates = Optional.of(new StepEffect.DeadlinesSet(
+                        Instant.parse(transition.fact("promised")), Instant.parse(transition.fact("statutory"))));
                 add(dates.get());
             }
             default -> {

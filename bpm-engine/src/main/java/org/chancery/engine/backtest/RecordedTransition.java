@@ -29,22 +29,25 @@ import org.chancery.ledger.Leaf;
  * @param verifiedValues the private values that match their commitments, by name
  * @param dates names of the variables that the record sets to dates, which JSON cannot distinguish from strings
  */
-record RecordedTransition(long leaf, Instant at, int version, JsonNode members, Map<String, String> verifiedValues, Set<String> dates) {
+record RecordedTransition(
+        long leaf, Instant at, int version, JsonNode members, Map<String, String> verifiedValues, Set<String> dates) {
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.USE_LONG_FOR_INTS);
 
     /** Parses the transitions in a leaf that belong to the case with this salt and pseudonym. */
-    static List<RecordedTransition> parseAll(Leaf leaf, Function<Leaf, Optional<PrivatePart>> decryptor, byte[] salt, String pseudonym) {
+    static List<RecordedTransition> parseAll(
+            Leaf leaf, Function<Leaf, Optional<PrivatePart>> decryptor, byte[] salt, String pseudonym) {
         JsonNode record = parseJson(leaf.publicPart());
         Optional<PrivatePart> part = isFullyPublic(record) ? Optional.empty() : decryptor.apply(leaf);
         Leaf expanded = part.filter(found -> found.details().length > 0)
                 .map(found -> withTransitions(leaf, found.details()))
                 .orElse(leaf);
         Map<Integer, Map<String, String>> verifiedValues = new HashMap<>();
-        for (CommittedValue value :
-                part.map(found -> CommittedValueResolver.resolveAll(expanded, found, salt)).orElse(List.of())) {
+        for (CommittedValue value : part.map(found -> CommittedValueResolver.resolveAll(expanded, found, salt))
+                .orElse(List.of())) {
             value.opened()
-                    .ifPresent(verified -> verifiedValues.computeIfAbsent(value.transition(), index -> new HashMap<>())
+                    .ifPresent(verified -> verifiedValues
+                            .computeIfAbsent(value.transition(), index -> new HashMap<>())
                             .put(value.name(), verified.value()));
         }
         Set<String> dates = part.map(RecordedTransition::findDateVariables).orElse(Set.of());
@@ -53,9 +56,15 @@ record RecordedTransition(long leaf, Instant at, int version, JsonNode members, 
         List<RecordedTransition> result = new ArrayList<>();
         for (int index = 0; index < transitions.size(); index++) {
             JsonNode transition = transitions.get(index);
-            if ((transition.has("case") ? transition : record).path("case").asText().equals(pseudonym)) {
-                int version = (transition.has("model") ? transition : record).path("version").asInt();
-                result.add(new RecordedTransition(leaf.index(), at, version, transition, verifiedValues.getOrDefault(index, Map.of()), dates));
+            if ((transition.has("case") ? transition : record)
+                    .path("case")
+                    .asText()
+                    .equals(pseudonym)) {
+                int version = (transition.has("model") ? transition : record)
+                        .path("version")
+                        .asInt();
+                result.add(new RecordedTransition(
+                        leaf.index(), at, version, transition, verifiedValues.getOrDefault(index, Map.of()), dates));
             }
         }
         return result;
@@ -68,7 +77,10 @@ record RecordedTransition(long leaf, Instant at, int version, JsonNode members, 
                         .valueStream()
                         .noneMatch(transition -> transition.has("set")
                                 || transition.path("type").asText().equals("variable")
-                                        && transition.path("facts").valueStream().anyMatch(RecordedTransition::mayBeDate));
+                                        && transition
+                                                .path("facts")
+                                                .valueStream()
+                                                .anyMatch(RecordedTransition::mayBeDate));
     }
 
     private static boolean mayBeDate(JsonNode value) {
@@ -115,7 +127,9 @@ record RecordedTransition(long leaf, Instant at, int version, JsonNode members, 
             all.add(new StepEffect.Assigned(name, date ? Instant.parse((String) value) : value, false));
         });
         for (String name : committedNames()) {
-            Object value = verifiedValues.containsKey(name) ? parseVariable(verifiedValues.get(name)) : SimulatedVariables.UNKNOWN;
+            Object value = verifiedValues.containsKey(name)
+                    ? parseVariable(verifiedValues.get(name))
+                    : SimulatedVariables.UNKNOWN;
             all.add(new StepEffect.Assigned(name, value, true));
         }
         return all;

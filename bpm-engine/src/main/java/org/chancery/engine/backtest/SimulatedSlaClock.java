@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.BacktestService.Reason;
 import org.chancery.engine.BusinessCalendar;
-import org.chancery.engine.SlaService.Pause;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.SlaService.Pause;
 
 /**
  * The legal clock of a simulation, recalculated with the office's calendar. Pauses and extensions keep their recorded
@@ -53,16 +53,21 @@ final class SimulatedSlaClock {
         }
         if (event.type().equals("clock-extended")) {
             SlaPolicy.Days statutory = running.statutory();
-            int days = Math.min(statutory.count() + RecordedCase.parseDays(event, "extension").count(), SlaPolicy.MAX_DAYS);
+            int days = Math.min(
+                    statutory.count()
+                            + RecordedCase.parseDays(event, "extension").count(),
+                    SlaPolicy.MAX_DAYS);
             limits = Optional.of(
                     new StepEffect.ClockStarted(running.promised(), new SlaPolicy.Days(days, statutory.kind()), true));
         } else {
             if (event.type().equals("clock-resumed") && pauses.isEmpty()) {
                 throw cannotCalculate();
             }
-            Instant since =
-                    event.type().equals("clock-resumed") ? pauses.removeLast().from() : Instant.parse(event.text("from"));
-            pauses.add(new Pause(SlaPolicy.PauseReason.valueOf(event.text("ground")), since, Instant.parse(event.text("until"))));
+            Instant since = event.type().equals("clock-resumed")
+                    ? pauses.removeLast().from()
+                    : Instant.parse(event.text("from"));
+            pauses.add(new Pause(
+                    SlaPolicy.PauseReason.valueOf(event.text("ground")), since, Instant.parse(event.text("until"))));
         }
         runs.set(runs.size() - 1, new ClockRun(calculateDeadlines(limits.get()), Optional.empty()));
         return runs.getLast().dates();

@@ -56,7 +56,8 @@ final class SimulatedVariables {
      * must never be shown.
      */
     Map<String, StepEffect.Assigned> visible() {
-        Map<String, StepEffect.Assigned> all = parent.map(SimulatedVariables::visible).orElseGet(HashMap::new);
+        Map<String, StepEffect.Assigned> all =
+                parent.map(SimulatedVariables::visible).orElseGet(HashMap::new);
         all.putAll(local);
         return all;
     }
@@ -75,7 +76,8 @@ final class SimulatedVariables {
         return new EvaluationFacts(resolved, name -> {
             Object value = read(name);
             // convert dates as the engine does for FEEL
-            resolved.put(name, value instanceof Instant at ? LocalDateTime.ofInstant(at, ZoneId.systemDefault()) : value);
+            resolved.put(
+                    name, value instanceof Instant at ? LocalDateTime.ofInstant(at, ZoneId.systemDefault()) : value);
             return value == UNKNOWN;
         });
     }

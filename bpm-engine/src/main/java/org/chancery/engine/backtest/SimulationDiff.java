@@ -37,7 +37,8 @@ final class SimulationDiff {
      * @param publicFacts from the case's own version, because a draft could declare anything public
      * @param now the time up to which an open case was simulated
      */
-    SimulationDiff(SimulationResult before, SimulationResult after, Set<String> publicFacts, Instant submitted, Instant now) {
+    SimulationDiff(
+            SimulationResult before, SimulationResult after, Set<String> publicFacts, Instant submitted, Instant now) {
         this.before = before;
         this.after = after;
         this.publicFacts = publicFacts;
@@ -99,7 +100,8 @@ final class SimulationDiff {
                     one.isEmpty() || other.isEmpty() || !one.getLast().equals(other.getLast());
             differences.add(
                     publicFacts.contains(output.substring(output.indexOf('/') + 1))
-                            ? new Difference(new Change(Kind.DECISION, output), joinTruncated(one), joinTruncated(other))
+                            ? new Difference(
+                                    new Change(Kind.DECISION, output), joinTruncated(one), joinTruncated(other))
                             : new Difference(new Change(Kind.WITHHELD_DECISION, output), "", ""));
         }
     }
@@ -125,7 +127,9 @@ final class SimulationDiff {
 
     private Kind kindOf(String element) {
         ProcessNode node = after.plan.model().node(element).orElseGet(() -> before.plan.node(element));
-        return node.is(ProcessNode.Kind.END) ? Kind.END : node.isTriggeredBy(ProcessNode.Trigger.TIMER) ? Kind.TIMER : Kind.STEP;
+        return node.is(ProcessNode.Kind.END)
+                ? Kind.END
+                : node.isTriggeredBy(ProcessNode.Trigger.TIMER) ? Kind.TIMER : Kind.STEP;
     }
 
     private void compareCounts(Map<String, Integer> then, Map<String, Integer> now, Function<String, Kind> kind) {
@@ -155,7 +159,9 @@ final class SimulationDiff {
     }
 
     private static String duration(SimulationResult result, Instant submitted) {
-        return result.ended.map(end -> Duration.between(submitted, end).toString()).orElse("");
+        return result.ended
+                .map(end -> Duration.between(submitted, end).toString())
+                .orElse("");
     }
 
     private void addIfDifferent(Kind kind, String subject, String then, String now) {

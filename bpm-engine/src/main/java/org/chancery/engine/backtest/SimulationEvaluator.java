@@ -14,11 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.engine.BacktestService.Reason;
 import org.chancery.engine.conformance.DmnDecision;
-import org.chancery.engine.conformance.ModelExpression;
 import org.chancery.engine.conformance.EvaluationFacts;
-import org.chancery.engine.conformance.FeelEvaluator;
-import org.chancery.engine.conformance.ProcessNode;
 import org.chancery.engine.conformance.ExpressionResult;
+import org.chancery.engine.conformance.FeelEvaluator;
+import org.chancery.engine.conformance.ModelExpression;
+import org.chancery.engine.conformance.ProcessNode;
 
 /** Evaluates the conditions, mappings, timers and decisions of one simulation, within a budget. */
 final class SimulationEvaluator {
@@ -97,7 +97,8 @@ final class SimulationEvaluator {
         String text = timer.event().detail();
         Object value = evaluate(new ModelExpression(text, ""), variables, timer.id());
         if (value == SimulatedVariables.UNKNOWN && variableName(text).isPresent()) {
-            throw new UndecidedException(Reason.UNKNOWN_FACT, timer.id(), variableName(text).get());
+            throw new UndecidedException(
+                    Reason.UNKNOWN_FACT, timer.id(), variableName(text).get());
         }
         if (value == null) {
             throw new UndecidedException(Reason.STUCK, timer.id());
@@ -122,7 +123,8 @@ final class SimulationEvaluator {
         return all.getLast();
     }
 
-    private void decide(String key, String element, SimulatedVariables variables, List<EvaluatedDecision> all, Set<String> seen) {
+    private void decide(
+            String key, String element, SimulatedVariables variables, List<EvaluatedDecision> all, Set<String> seen) {
         DmnDecision decision = model.decisions.get(key);
         if (decision == null || seen.size() > MAX_CHAIN_LENGTH) {
             throw new UndecidedException(Reason.NOT_INTERPRETED, element);

@@ -16,9 +16,9 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.conformance.DmnDecision;
 import org.chancery.engine.conformance.ModelDom;
+import org.chancery.engine.conformance.ProcessModel;
 import org.chancery.engine.conformance.ProcessModelParser;
 import org.chancery.engine.conformance.ProcessNode;
-import org.chancery.engine.conformance.ProcessModel;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.model.ModelStep;
@@ -47,7 +47,8 @@ final class SimulationPlan {
     SimulationPlan(String service, ModelFiles files) {
         hash = files.hash();
         files.filterBySuffix(".form").forEach(this::parseForm);
-        files.filterBySuffix(".dmn").forEach((name, text) -> decisions.putAll(read(name, () -> DmnDecision.read(utf8(text)))));
+        files.filterBySuffix(".dmn")
+                .forEach((name, text) -> decisions.putAll(read(name, () -> DmnDecision.read(utf8(text)))));
         files.filterBySuffix(".bpmn").forEach((name, text) -> parseProcess(service, name, text));
         if (model == null) {
             throw new NotPermitted("backtest.no-process", Map.of("service", service));

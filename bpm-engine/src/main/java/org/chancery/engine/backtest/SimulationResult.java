@@ -49,7 +49,8 @@ final class SimulationResult {
     }
 
     static boolean isChoice(ProcessNode node) {
-        return node.is(ProcessNode.Kind.EXCLUSIVE, ProcessNode.Kind.INCLUSIVE) && node.outgoing().size() > 1;
+        return node.is(ProcessNode.Kind.EXCLUSIVE, ProcessNode.Kind.INCLUSIVE)
+                && node.outgoing().size() > 1;
     }
 
     /** Finds an element whose handler or worker lacks, or gets a different value for, an input of the other run. */
@@ -71,7 +72,8 @@ final class SimulationResult {
         return uncertainty.isEmpty()
                 && status == recordedCase.status
                 && ended.isPresent() == recordedCase.hasEnded()
-                && recordedCase.dates.equals(slaClock.runs.reversed().stream().findFirst().map(SimulatedSlaClock.ClockRun::dates))
+                && recordedCase.dates.equals(
+                        slaClock.runs.reversed().stream().findFirst().map(SimulatedSlaClock.ClockRun::dates))
                 && recordedCase.activities.keySet().stream().allMatch(id -> plan.node(id) != null)
                 && plan.model().nodes().values().stream().allMatch(node -> matchesPath(node, recordedCase))
                 && matchesDecisions(recordedCase);
@@ -80,11 +82,12 @@ final class SimulationResult {
     private boolean matchesPath(ProcessNode node, RecordedCase recordedCase) {
         if (isChoice(node)) {
             return node.outgoing().stream()
-                    .allMatch(
-                            flow -> branches.getOrDefault(flow.id(), 0).equals(recordedCase.flows.getOrDefault(flow.id(), 0)));
+                    .allMatch(flow ->
+                            branches.getOrDefault(flow.id(), 0).equals(recordedCase.flows.getOrDefault(flow.id(), 0)));
         }
-        long completed =
-                recordedCase.activitiesAt(node.id()).stream().filter(RecordedCase.Activity::isCompleted).count();
+        long completed = recordedCase.activitiesAt(node.id()).stream()
+                .filter(RecordedCase.Activity::isCompleted)
+                .count();
         return !isCounted(node) || steps.getOrDefault(node.id(), 0) == completed;
     }
 
@@ -93,9 +96,11 @@ final class SimulationResult {
         List<EvaluatedDecision> unmatched = new ArrayList<>(decisions);
         for (RecordedTransition transition : recordedCase.decisions) {
             String key = transition.members().path("decision").path("key").asText();
-            Optional<EvaluatedDecision> next =
-                    unmatched.stream().filter(decided -> decided.decision().id().equals(key)).findFirst();
-            if (next.filter(decided -> decided.matches(transition.decisionValues())).isEmpty()) {
+            Optional<EvaluatedDecision> next = unmatched.stream()
+                    .filter(decided -> decided.decision().id().equals(key))
+                    .findFirst();
+            if (next.filter(decided -> decided.matches(transition.decisionValues()))
+                    .isEmpty()) {
                 return false;
             }
             unmatched.remove(next.get());

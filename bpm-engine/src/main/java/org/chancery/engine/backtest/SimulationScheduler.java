@@ -19,11 +19,14 @@ final class SimulationScheduler {
     private static final Duration MAX_SIMULATED_TIME = Duration.ofDays(36_525);
 
     /** @param dateVariable the variable that supplies its date; empty if none */
-    private record ScheduledAction(Instant at, long leaf, int sequence, String dateVariable, SimulationToken token, Runnable action) {}
+    private record ScheduledAction(
+            Instant at, long leaf, int sequence, String dateVariable, SimulationToken token, Runnable action) {}
 
     private final Deque<ScheduledAction> immediate = new ArrayDeque<>();
-    private final PriorityQueue<ScheduledAction> scheduled = new PriorityQueue<>(
-            Comparator.comparing(ScheduledAction::at).thenComparingLong(ScheduledAction::leaf).thenComparingInt(ScheduledAction::sequence));
+    private final PriorityQueue<ScheduledAction> scheduled =
+            new PriorityQueue<>(Comparator.comparing(ScheduledAction::at)
+                    .thenComparingLong(ScheduledAction::leaf)
+                    .thenComparingInt(ScheduledAction::sequence));
     private final Instant cutoff;
     private Instant now;
     private int sequence;
@@ -53,8 +56,9 @@ final class SimulationScheduler {
 
     /** Reschedules the timers that are bound to a legal clock deadline. */
     void reschedule(String variable, Instant to) {
-        List<ScheduledAction> following =
-                scheduled.stream().filter(due -> due.dateVariable().equals(variable)).toList();
+        List<ScheduledAction> following = scheduled.stream()
+                .filter(due -> due.dateVariable().equals(variable))
+                .toList();
         scheduled.removeAll(following);
         following.forEach(due -> scheduleTimer(to, variable, due.token(), due.action()));
     }

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.conformance.DmnDecision;
-import org.chancery.engine.conformance.FeelEvaluator;
 import org.chancery.engine.conformance.ExpressionResult;
+import org.chancery.engine.conformance.FeelEvaluator;
 
 /**
  * Evaluates a decision outside any case with the conformance checker's evaluator. Uses no engine and writes nothing.

@@ -29,7 +29,11 @@ final class StepResultProvider {
     private final Set<String> suppliedNames = new HashSet<>();
 
     /** @param originalModel the version under which the case was recorded */
-    StepResultProvider(RecordedCase recordedCase, SimulationPlan originalModel, SimulationResult result, ObservedStepStatistics statistics) {
+    StepResultProvider(
+            RecordedCase recordedCase,
+            SimulationPlan originalModel,
+            SimulationResult result,
+            ObservedStepStatistics statistics) {
         this.recordedCase = recordedCase;
         this.originalModel = originalModel;
         this.result = result;
@@ -39,7 +43,8 @@ final class StepResultProvider {
 
     /** Returns whether the element or flow has the same signature in the case's own version. */
     boolean hasSameSignature(String id) {
-        return originalModel.detail(id)
+        return originalModel
+                .detail(id)
                 .map(ElementDetails::signature)
                 .equals(result.plan.detail(id).map(ElementDetails::signature));
     }
@@ -48,8 +53,9 @@ final class StepResultProvider {
     void requireSameListeners(String id) {
         if (!hasSameSignature(id)
                 && Stream.of(originalModel, result.plan)
-                        .anyMatch(
-                                model -> model.detail(id).filter(ElementDetails::hasListeners).isPresent())) {
+                        .anyMatch(model -> model.detail(id)
+                                .filter(ElementDetails::hasListeners)
+                                .isPresent())) {
             throw new UndecidedException(Reason.UNKNOWN_WORK, id);
         }
     }
@@ -61,8 +67,10 @@ final class StepResultProvider {
 
     /** Returns the application's data, adapted to this start event's form. */
     List<StepEffect> applicationEffects(ProcessNode start) {
-        Optional<ProcessNode> original = originalModel.model().startEvent(originalModel.model().process());
-        return adaptToForm(recordedCase.process.effects, originalModel.detail(original.orElseThrow()), result.plan.detail(start));
+        Optional<ProcessNode> original =
+                originalModel.model().startEvent(originalModel.model().process());
+        return adaptToForm(
+                recordedCase.process.effects, originalModel.detail(original.orElseThrow()), result.plan.detail(start));
     }
 
     /** Returns the assumed duration of a step that the case never executed. */
@@ -78,15 +86,18 @@ final class StepResultProvider {
     /** Returns the effects of an activity instance that ends now, excluding mappings and decisions. */
     List<StepEffect> effectsOf(ProcessNode node, int occurrence, Instant now) {
         ElementDetails detail = result.plan.detail(node);
-        Optional<RecordedCase.Activity> activity = findRecorded(node, occurrence).filter(RecordedCase.Activity::isCompleted);
+        Optional<RecordedCase.Activity> activity =
+                findRecorded(node, occurrence).filter(RecordedCase.Activity::isCompleted);
         if (detail.hasListeners() && (activity.isEmpty() || node.is(ProcessNode.Kind.RULE))) {
             throw new UndecidedException(Reason.UNKNOWN_WORK, node.id());
         }
         if (node.is(ProcessNode.Kind.RULE) && !detail.waits()) {
             return List.of();
         }
-        List<StepEffect> effects =
-                new ArrayList<>(activity.isPresent() ? replayEffects(node, activity.get(), now) : unknownAssignments(detail.resultVariables().stream()));
+        List<StepEffect> effects = new ArrayList<>(
+                activity.isPresent()
+                        ? replayEffects(node, activity.get(), now)
+                        : unknownAssignments(detail.resultVariables().stream()));
         if (TemplateHandler.NAMES.contains(detail.handler())) {
             return applyTemplate(node, activity.isPresent(), effects);
         }
@@ -128,8 +139,8 @@ final class StepResultProvider {
         original.inputs().keySet().forEach(name -> removeFirst(effects, name));
         original.outputs().keySet().forEach(name -> removeFirst(effects.reversed(), name));
         if (effects.stream().anyMatch(StepEffect.ClockStarted.class::isInstance)) { // the deadlines are recalculated
-            effects.removeIf(effect ->
-                    effect instanceof StepEffect.DeadlinesSet || effect instanceof Assigned set && DEADLINE_VARIABLES.contains(set.name()));
+            effects.removeIf(effect -> effect instanceof StepEffect.DeadlinesSet
+                    || effect instanceof Assigned set && DEADLINE_VARIABLES.contains(set.name()));
         }
         if (original.waits()) {
             suppliedNames.addAll(assignedNames(activity));
@@ -143,7 +154,8 @@ final class StepResultProvider {
     private static StepEffect invalidateDates(StepEffect effect, ProcessNode node) {
         return switch (effect) {
             case StepEffect.DeadlinesSet dates -> throw new UndecidedException(Reason.CLOCK, node.id());
-            case Assigned set when set.value() instanceof Instant -> new Assigned(set.name(), SimulatedVariables.UNKNOWN, false);
+            case Assigned set
+            when set.value() instanceof Instant -> new Assigned(set.name(), SimulatedVariables.UNKNOWN, false);
             default -> effect;
         };
     }
@@ -156,34 +168,38 @@ final class StepResultProvider {
     }
 
     /** Drops fields that were removed from the form and marks new ones as unknown. */
-    private static List<StepEffect> adaptToForm(List<StepEffect> recorded, ElementDetails original, ElementDetails now) {
+    private static List<StepEffect> adaptToForm(
+            List<StepEffect> recorded, ElementDetails original, ElementDetails now) {
         List<StepEffect> effects = new ArrayList<>(recorded);
         effects.removeIf(effect -> effect instanceof Assigned set
                 && original.resultVariables().contains(set.name())
                 && !now.resultVariables().contains(set.name()));
-        effects.addAll(
-                unknownAssignments(now.resultVariables().stream().filter(name -> !original.resultVariables().contains(name))));
+        effects.addAll(unknownAssignments(now.resultVariables().stream()
+                .filter(name -> !original.resultVariables().contains(name))));
         return effects;
     }
 
     private List<StepEffect> inferFromOtherCases(ProcessNode node, ElementDetails detail) {
         result.usedStatistics = true;
-        return unknownAssignments(
-                statistics
-                        .variablesSetBy(detail.handler())
-                        .orElseThrow(() -> new UndecidedException(Reason.UNKNOWN_WORK, node.id()))
-                        .stream());
+        return unknownAssignments(statistics
+                .variablesSetBy(detail.handler())
+                .orElseThrow(() -> new UndecidedException(Reason.UNKNOWN_WORK, node.id()))
+                .stream());
     }
 
     /** Stops if a handler that set the outcome now has more or fewer inputs, since its result could differ. */
     private void requireSameInputs(ProcessNode node, RecordedCase.Activity handlerRun) {
-        if (handlerRun.effects.stream().noneMatch(effect -> effect instanceof StepEffect.StatusSet change && change.isOutcome())) {
+        if (handlerRun.effects.stream()
+                .noneMatch(effect -> effect instanceof StepEffect.StatusSet change && change.isOutcome())) {
             return;
         }
         Set<String> original = new HashSet<>(assignedNames(recordedCase.process));
         recordedCase.activities.forEach((element, activities) -> activities.stream()
                 .filter(activity -> activity.isCompleted() && activity.lastLeaf() <= handlerRun.lastLeaf())
-                .filter(activity -> originalModel.detail(element).filter(ElementDetails::waits).isPresent())
+                .filter(activity -> originalModel
+                        .detail(element)
+                        .filter(ElementDetails::waits)
+                        .isPresent())
                 .forEach(activity -> original.addAll(assignedNames(activity))));
         if (!original.equals(suppliedNames)) {
             throw new UndecidedException(Reason.UNKNOWN_WORK, node.id());

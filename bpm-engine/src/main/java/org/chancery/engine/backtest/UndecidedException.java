@@ -1,11 +1,10 @@
 package org.chancery.engine.backtest;
 
-import org.chancery.engine.BacktestService.Uncertainty;
 import org.chancery.engine.BacktestService.Reason;
+import org.chancery.engine.BacktestService.Uncertainty;
 
 /** Aborts a simulation whose path cannot be determined. */
 final class UndecidedException extends RuntimeException {
-
 
     final transient Uncertainty uncertainty;
 

@@ -27,7 +27,13 @@ final class WaitStateSimulator {
     private final Set<String> changed = new HashSet<>();
 
     /** @param horizon the end time used for activity instances that are still active */
-    WaitStateSimulator(SimulationPlan plan, RecordedCase recordedCase, Instant horizon, StepResultProvider stepResults, SimulationEvaluator evaluator, SimulationScheduler scheduler) {
+    WaitStateSimulator(
+            SimulationPlan plan,
+            RecordedCase recordedCase,
+            Instant horizon,
+            StepResultProvider stepResults,
+            SimulationEvaluator evaluator,
+            SimulationScheduler scheduler) {
         this.plan = plan;
         this.recordedCase = recordedCase;
         this.horizon = horizon;
@@ -44,7 +50,11 @@ final class WaitStateSimulator {
     void awaitResult(SimulationToken token, Runnable action) {
         Optional<RecordedCase.Activity> activity = stepResults.findRecorded(token.node, token.occurrence);
         if (activity.isEmpty()) {
-            scheduler.scheduleAt(scheduler.now().plus(stepResults.assumeDuration(token.node)), SimulationScheduler.LAST, token, action);
+            scheduler.scheduleAt(
+                    scheduler.now().plus(stepResults.assumeDuration(token.node)),
+                    SimulationScheduler.LAST,
+                    token,
+                    action);
         } else if (activity.get().isCompleted()) {
             Instant completedAt = scheduler.now().plus(activity.get().duration(horizon));
             scheduler.scheduleAt(completedAt, activity.get().lastLeaf(), token, action);
@@ -55,9 +65,10 @@ final class WaitStateSimulator {
 
     /** Aborts the simulation once the token waits longer than the case did, since later events are unknown. */
     private void abortAfterRecordedWait(SimulationToken token, RecordedCase.Activity activity, ProcessNode awaited) {
-        scheduler.scheduleAt(scheduler.now().plus(activity.duration(horizon)).plusMillis(1), SimulationScheduler.LAST, token, () -> {
-            throw new UndecidedException(Reason.NOT_ANSWERED, awaited.id());
-        });
+        scheduler.scheduleAt(
+                scheduler.now().plus(activity.duration(horizon)).plusMillis(1), SimulationScheduler.LAST, token, () -> {
+                    throw new UndecidedException(Reason.NOT_ANSWERED, awaited.id());
+                });
     }
 
     /** @param action runs when the event occurs, unless the token has been removed */
@@ -88,7 +99,8 @@ final class WaitStateSimulator {
 
     /** Schedules an external event with its recorded delay after the token's arrival. */
     private void awaitExternalEvent(ProcessNode event, SimulationToken token, Runnable action) {
-        RecordedCase.Activity host = stepResults.findRecorded(token.node, token.occurrence)
+        RecordedCase.Activity host = stepResults
+                .findRecorded(token.node, token.occurrence)
                 .filter(activity -> stepResults.hasSameSignature(event.id()))
                 .orElseThrow(() -> new UndecidedException(Reason.NOT_ANSWERED, event.id()));
         for (RecordedCase.Activity occurrence : recordedCase.activitiesAt(event.id())) {
@@ -121,7 +133,8 @@ final class WaitStateSimulator {
     private void evaluate(ConditionSubscription subscription) {
         ProcessNode event = subscription.event();
         if (!subscription.token().isRemoved()
-                && evaluator.evaluateCondition(event.event().condition().orElseThrow(), subscription.token().variables, event.id())) {
+                && evaluator.evaluateCondition(
+                        event.event().condition().orElseThrow(), subscription.token().variables, event.id())) {
             subscription.action().run();
         }
     }

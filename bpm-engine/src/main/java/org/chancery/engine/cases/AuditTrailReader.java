@@ -15,11 +15,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.chancery.engine.CaseService.Step;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseLeafRepository;
+import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
@@ -32,7 +32,8 @@ final class AuditTrailReader {
     private static final TypeReference<Map<String, Map<String, Object>>> WITHHELD = new TypeReference<>() {};
     private static final Set<String> COMMON = Set.of("case", "process", "version", "model");
     /** JSON members that have their own field in a step, or that only a verifier needs. */
-    private static final Set<String> EXCLUDED_FROM_DETAILS = Set.of("type", "at", "element", "case", "instance", "process", "model");
+    private static final Set<String> EXCLUDED_FROM_DETAILS =
+            Set.of("type", "at", "element", "case", "instance", "process", "model");
 
     private final Ledger ledger;
     private final DeploymentResourceCache files;
@@ -86,7 +87,9 @@ final class AuditTrailReader {
     }
 
     boolean containsLeaf(Connection connection, CaseEntity caseEntity, long leaf) {
-        return new CaseLeafRepository(connection).findByCase(caseEntity.number()).contains(leaf);
+        return new CaseLeafRepository(connection)
+                .findByCase(caseEntity.number())
+                .contains(leaf);
     }
 
     private ParsedRecord loadRecord(long index) {
@@ -180,7 +183,8 @@ final class AuditTrailReader {
         return (Map<String, Object>) outer.computeIfAbsent(member, name -> new HashMap<String, Object>());
     }
 
-    private static Step toStep(long leaf, ParsedRecord record, Map<String, Object> transition, Map<String, String> names) {
+    private static Step toStep(
+            long leaf, ParsedRecord record, Map<String, Object> transition, Map<String, String> names) {
         String element = text(transition.get("element"));
         Map<String, Object> details = new HashMap<>(transition);
         details.keySet().removeAll(EXCLUDED_FROM_DETAILS);

@@ -1,42 +1,39 @@
 package org.chancery.engine.cases;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.chancery.engine.SlaService;
-import org.chancery.engine.OrganisationService;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.SlaPolicy;
-import org.chancery.engine.NotificationService;
-import org.chancery.engine.ProcessAdminService;
-import org.chancery.engine.DocumentService;
-import org.chancery.engine.RatingService;
-import org.chancery.engine.CaseCertificationService;
-import org.chancery.engine.StatisticsService;
 import org.chancery.engine.BackOfficeServices;
-import org.chancery.engine.persistence.ExceptionTranslator;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.sla.DefaultSlaService;
-import org.chancery.engine.sla.SlaEscalationTask;
+import org.chancery.engine.CaseCertificationService;
+import org.chancery.engine.DocumentService;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.NotificationService;
+import org.chancery.engine.OrganisationService;
+import org.chancery.engine.ProcessAdminService;
+import org.chancery.engine.RatingService;
+import org.chancery.engine.SlaService;
+import org.chancery.engine.StatisticsService;
+import org.chancery.engine.admin.DefaultProcessAdminService;
+import org.chancery.engine.admin.MigrationDeviationRecorder;
+import org.chancery.engine.admin.NonPersonalTextValidator;
+import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.delegation.DefaultOrganisationService;
+import org.chancery.engine.documents.DefaultDocumentService;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.inbox.DefaultInboxService;
 import org.chancery.engine.login.DefaultLoginService;
 import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.notification.OutboxDispatcher;
-import org.chancery.engine.notification.MissedDeadlineNotifier;
 import org.chancery.engine.notification.DefaultNotificationService;
-import org.chancery.engine.admin.NonPersonalTextValidator;
-import org.chancery.engine.admin.MigrationDeviationRecorder;
-import org.chancery.engine.admin.DefaultProcessAdminService;
-import org.chancery.engine.documents.DefaultDocumentService;
-import org.chancery.engine.rating.RatingFollowUpHandler;
-import org.chancery.engine.rating.RatedCaseLookup;
+import org.chancery.engine.notification.MissedDeadlineNotifier;
+import org.chancery.engine.notification.OutboxDispatcher;
+import org.chancery.engine.persistence.ExceptionTranslator;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.rating.DefaultRatingService;
-import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.rating.RatedCaseLookup;
+import org.chancery.engine.rating.RatingFollowUpHandler;
 import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.sla.DefaultSlaService;
+import org.chancery.engine.sla.SlaEscalationTask;
 import org.chancery.engine.statistics.DefaultStatisticsService;
 import org.chancery.engine.task.DefaultUserTaskService;
 import org.chancery.ledger.Leaf;
@@ -108,7 +105,14 @@ record BackOfficeServicesFactory(
             return PublicReasonValidator.validateFormat(text);
         };
         DefaultProcessAdminService service = new DefaultProcessAdminService(
-                config, shard, engine, transactions, models.files(), keys, textValidator, new MigrationDeviationRecorder(certifications, cases));
+                config,
+                shard,
+                engine,
+                transactions,
+                models.files(),
+                keys,
+                textValidator,
+                new MigrationDeviationRecorder(certifications, cases));
         leaderTasks.add(service.backgroundTask());
         return service;
     }
@@ -119,12 +123,15 @@ record BackOfficeServicesFactory(
 
     private NotificationService notifications() {
         leaderTasks.add(new MissedDeadlineNotifier(transactions, config.clock()));
-        config.channels().forEach(channel -> leaderTasks.add(new OutboxDispatcher(channel, transactions, models, keys, config.clock())));
+        config.channels()
+                .forEach(channel ->
+                        leaderTasks.add(new OutboxDispatcher(channel, transactions, models, keys, config.clock())));
         return new DefaultNotificationService(transactions, keys, config.channels(), config.clock());
     }
 
     private RatingService ratings() {
-        RatingFollowUpHandler followUps = new RatingFollowUpHandler(engine.getRuntimeService(), models, keys, shard, config.clock());
+        RatingFollowUpHandler followUps =
+                new RatingFollowUpHandler(engine.getRuntimeService(), models, keys, shard, config.clock());
         RatedCaseLookup rated = new RatedCaseLookup(tasks, cases::fieldsForReviewer);
         return new DefaultRatingService(transactions, followUps, rated, keys, shard, config.clock());
     }

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.CaseService.Field;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.model.TemplateHandler;
-import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.HistoryService;
 
@@ -43,16 +43,25 @@ final class CaseFieldReader {
                 .disableBinaryFetching()
                 .list()
                 .forEach(variable -> variables.put(variable.getName(), variable.getValue()));
-        return read(caseEntity, visibility, variables, new PersonalFieldRepository(connection, keys).findByCase(caseEntity.number()));
+        return read(
+                caseEntity,
+                visibility,
+                variables,
+                new PersonalFieldRepository(connection, keys).findByCase(caseEntity.number()));
     }
 
     /** Decrypts historical rows into personal fields by key. */
-    Map<String, PersonalFieldRepository.Decrypted> decrypt(String caseNumber, List<PersonalFieldRepository.EncryptedRow> rows) {
+    Map<String, PersonalFieldRepository.Decrypted> decrypt(
+            String caseNumber, List<PersonalFieldRepository.EncryptedRow> rows) {
         return PersonalFieldRepository.decryptAll(caseNumber, rows, keys);
     }
 
     /** Builds the fields from the given variables and personal fields instead of the current ones. */
-    List<Field> read(CaseEntity caseEntity, Visibility visibility, Map<String, Object> variables, Map<String, PersonalFieldRepository.Decrypted> personal) {
+    List<Field> read(
+            CaseEntity caseEntity,
+            Visibility visibility,
+            Map<String, Object> variables,
+            Map<String, PersonalFieldRepository.Decrypted> personal) {
         Map<String, String> chinese = models.texts(caseEntity.definitionId(), "zh-CN");
         Map<String, String> english = models.texts(caseEntity.definitionId(), "en");
         List<Field> fields = new ArrayList<>();
@@ -75,7 +84,11 @@ final class CaseFieldReader {
     }
 
     /** Creates one field per entry in a list of persons, because entries can be erased individually. */
-    private static List<Field> toFields(String key, Map<String, String> labels, PersonalFieldRepository.Decrypted decrypted, Visibility visibility) {
+    private static List<Field> toFields(
+            String key,
+            Map<String, String> labels,
+            PersonalFieldRepository.Decrypted decrypted,
+            Visibility visibility) {
         if (decrypted.entries().isEmpty()) {
             return List.of(toField(key, key, labels, decrypted, visibility));
         }
@@ -83,15 +96,19 @@ final class CaseFieldReader {
         decrypted.entries().forEach((index, entry) -> {
             Map<String, String> numbered = new HashMap<>(labels);
             numbered.replaceAll((language, label) -> label + " " + (index + 1));
-            PersonalFieldRepository.Decrypted listed =
-                    new PersonalFieldRepository.Decrypted(entry.value().map(text -> "[" + text + "]"), entry.erased(), entry.entries());
+            PersonalFieldRepository.Decrypted listed = new PersonalFieldRepository.Decrypted(
+                    entry.value().map(text -> "[" + text + "]"), entry.erased(), entry.entries());
             fields.add(toField(key, PersonalFieldRepository.entryName(key, index), numbered, listed, visibility));
         });
         return fields;
     }
 
     private static Field toField(
-            String key, String name, Map<String, String> labels, PersonalFieldRepository.Decrypted decrypted, Visibility visibility) {
+            String key,
+            String name,
+            Map<String, String> labels,
+            PersonalFieldRepository.Decrypted decrypted,
+            Visibility visibility) {
         if (decrypted.erased()) {
             return new Field(name, labels, Optional.empty(), Field.State.ERASED);
         }

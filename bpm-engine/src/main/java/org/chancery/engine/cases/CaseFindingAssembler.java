@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.CaseCertificationService.Confirmation;
+import org.chancery.engine.CaseCertificationService.Finding;
 import org.chancery.engine.CaseCertificationService.FindingRef;
 import org.chancery.engine.CaseCertificationService.Proposal;
-import org.chancery.engine.CaseCertificationService.Finding;
 import org.chancery.engine.conformance.CaseConformance;
 import org.chancery.engine.conformance.CheckerFinding;
 
@@ -35,8 +35,9 @@ final class CaseFindingAssembler {
         boolean deviation = finding.kind() == CheckerFinding.Kind.DEVIATION;
         FindingRef ref = DefaultCaseCertificationService.toRef(finding);
         List<DeviationRepository.ProposedReason> proposed = deviation ? repository.findReasons(ref) : List.of();
-        List<Proposal> proposals =
-                proposed.stream().flatMap(reason -> findProposal(finding, reason).stream()).toList();
+        List<Proposal> proposals = proposed.stream()
+                .flatMap(reason -> findProposal(finding, reason).stream())
+                .toList();
         return new Finding(
                 ref,
                 deviation,
@@ -48,8 +49,10 @@ final class CaseFindingAssembler {
     /** Returns the proposal once the checker has read its ledger entry. */
     private Optional<Proposal> findProposal(CheckerFinding deviation, DeviationRepository.ProposedReason proposed) {
         return result.findings().stream()
-                .filter(candidate -> candidate.kind() == CheckerFinding.Kind.PROPOSED && deviation.isReferencedBy(candidate))
-                .filter(candidate -> proposed.reason().equals(candidate.details().get("ground")))
+                .filter(candidate ->
+                        candidate.kind() == CheckerFinding.Kind.PROPOSED && deviation.isReferencedBy(candidate))
+                .filter(candidate ->
+                        proposed.reason().equals(candidate.details().get("ground")))
                 .findFirst()
                 .map(candidate -> new Proposal(candidate.leaf(), proposed.by(), proposed.reason()));
     }
@@ -58,7 +61,8 @@ final class CaseFindingAssembler {
         return result.recorded().stream()
                 .filter(candidate -> candidate.records(deviation))
                 .findFirst()
-                .flatMap(candidate -> repository.findConfirmation(ref)
+                .flatMap(candidate -> repository
+                        .findConfirmation(ref)
                         .map(confirmed -> new Confirmation(
                                 candidate.leaf(),
                                 confirmed.by(),

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.sla.CaseSlaClock;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.notification.CaseNotificationListener;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.rating.RatingFollowUpHandler;
+import org.chancery.engine.sla.CaseSlaClock;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.delegate.ExecutionListener;
 import org.operaton.bpm.engine.impl.context.Context;
@@ -42,13 +42,15 @@ final class CaseLifecycleListener implements ExecutionListener {
         if (EVENTNAME_START.equals(execution.getEventName())) {
             onStart(cases, caseEntity, instance);
         } else {
-            caseEntity.filter(found -> found.rootId().equals(instance.getProcessInstanceId()))
+            caseEntity
+                    .filter(found -> found.rootId().equals(instance.getProcessInstanceId()))
                     .ifPresent(found -> onEnd(cases, found, instance));
         }
     }
 
     private void onStart(CaseRepository cases, Optional<CaseEntity> caseEntity, ExecutionEntity instance) {
-        Optional<CaseEntity> starting = caseEntity.filter(found -> found.rootId().isEmpty());
+        Optional<CaseEntity> starting =
+                caseEntity.filter(found -> found.rootId().isEmpty());
         if (starting.isPresent()) {
             cases.updateRootId(starting.get().number(), instance.getProcessInstanceId());
             CaseNotificationListener.registerForSubmission(starting.get().number(), clock);
@@ -60,12 +62,19 @@ final class CaseLifecycleListener implements ExecutionListener {
     private void onEnd(CaseRepository cases, CaseEntity caseEntity, ExecutionEntity instance) {
         Status status = endStatus(caseEntity, instance);
         Instant now = clock.instant();
-        new CaseSlaClock(TransactionRunner.connection(Context.getCommandContext()), caseEntity.number(), caseEntity.rootId(), now).close();
+        new CaseSlaClock(
+                        TransactionRunner.connection(Context.getCommandContext()),
+                        caseEntity.number(),
+                        caseEntity.rootId(),
+                        now)
+                .close();
         cases.markEnded(caseEntity.number(), status, now);
         CaseNotificationListener.registerForChange(caseEntity.number(), clock);
-        RatingFollowUpHandler.onCaseEnded(TransactionRunner.connection(Context.getCommandContext()), caseEntity, instance);
+        RatingFollowUpHandler.onCaseEnded(
+                TransactionRunner.connection(Context.getCommandContext()), caseEntity, instance);
         if (status != caseEntity.status()) {
-            new CaseEventRecorder(TransactionRunner.connection(Context.getCommandContext()), caseEntity.rootId()).recordStatus(status);
+            new CaseEventRecorder(TransactionRunner.connection(Context.getCommandContext()), caseEntity.rootId())
+                    .recordStatus(status);
         }
     }
 

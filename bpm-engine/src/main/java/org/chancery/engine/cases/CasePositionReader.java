@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.persistence.CaseEntity;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.runtime.ActivityInstance;
 
@@ -40,15 +40,19 @@ final class CasePositionReader {
 
     /** Returns the distinct elements that currently hold a token. */
     List<String> tokens(CaseEntity caseEntity) {
-        ActivityInstance root =
-                caseEntity.endedAt().isPresent() ? null : engine.getRuntimeService().getActivityInstance(caseEntity.rootId());
-        return root == null ? List.of() : activeElements(root).distinct().sorted().toList();
+        ActivityInstance root = caseEntity.endedAt().isPresent()
+                ? null
+                : engine.getRuntimeService().getActivityInstance(caseEntity.rootId());
+        return root == null
+                ? List.of()
+                : activeElements(root).distinct().sorted().toList();
     }
 
     private static Stream<String> activeElements(ActivityInstance instance) {
         Stream<String> waiting =
                 Stream.of(instance.getChildTransitionInstances()).map(item -> item.getActivityId());
-        Stream<String> inside = Stream.of(instance.getChildActivityInstances()).flatMap(CasePositionReader::activeElements);
+        Stream<String> inside =
+                Stream.of(instance.getChildActivityInstances()).flatMap(CasePositionReader::activeElements);
         boolean leaf = instance.getChildActivityInstances().length == 0
                 && instance.getChildTransitionInstances().length == 0
                 && instance.getParentActivityInstanceId() != null;

@@ -10,19 +10,19 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.DeploymentLeafFinder;
-import org.chancery.engine.persistence.RecordedFieldDecryptor;
+import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.gate.CommittedValueResolver;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.DeploymentLeafFinder;
+import org.chancery.engine.persistence.RecordedFieldDecryptor;
 import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.SubjectKeyStore;
 
 /** Creates receipts for a case's records, disclosing the values that the recipient may see. */
 final class CaseReceiptFactory {
@@ -36,7 +36,11 @@ final class CaseReceiptFactory {
     private final Function<Leaf, Optional<PrivatePart>> decryptor;
 
     /** @param decryptor decrypts a leaf's private part */
-    CaseReceiptFactory(Ledger ledger, DeploymentResourceCache files, SubjectKeyStore keys, Function<Leaf, Optional<PrivatePart>> decryptor) {
+    CaseReceiptFactory(
+            Ledger ledger,
+            DeploymentResourceCache files,
+            SubjectKeyStore keys,
+            Function<Leaf, Optional<PrivatePart>> decryptor) {
         this.ledger = ledger;
         this.files = files;
         this.deployments = new DeploymentLeafFinder(ledger);
@@ -50,7 +54,9 @@ final class CaseReceiptFactory {
             if (!visibility.canSeeWithheld(value.name())) {
                 return value.withheld();
             }
-            return visibility.canReadPersonal(value.name()) ? new RecordedFieldDecryptor(part, keys).withPlaintext(value) : value;
+            return visibility.canReadPersonal(value.name())
+                    ? new RecordedFieldDecryptor(part, keys).withPlaintext(value)
+                    : value;
         });
     }
 
@@ -63,8 +69,9 @@ final class CaseReceiptFactory {
                 .map(leaf -> receipt(
                         caseSalt,
                         leaf,
-                        (value, part) ->
-                                formFields.contains(value.name()) && visibility.canSeeWithheld(value.name()) ? value : value.withheld()))
+                        (value, part) -> formFields.contains(value.name()) && visibility.canSeeWithheld(value.name())
+                                ? value
+                                : value.withheld()))
                 .toList();
         OptionalLong deployed =
                 deployments.find(files.version(caseEntity.definitionId()), files.deployedAt(caseEntity.definitionId()));
@@ -123,7 +130,8 @@ final class CaseReceiptFactory {
     private Receipt receipt(byte[] caseSalt, long index, DisclosureFilter filter) {
         Receipt receipt = ledger.receipt(index);
         Leaf leaf = ledger.leaf(index);
-        List<CommittedValue> values = decryptor.apply(leaf)
+        List<CommittedValue> values = decryptor
+                .apply(leaf)
                 .map(part -> CommittedValueResolver.resolveAll(leaf, part, caseSalt).stream()
                         .map(value -> isSingleCase(part) ? filter.apply(value, part) : value.withheld())
                         .toList())

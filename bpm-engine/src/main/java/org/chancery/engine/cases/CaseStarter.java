@@ -11,27 +11,27 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ErasureService.State;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseKeyProvider;
-import org.chancery.engine.persistence.CaseNumberGenerator;
-import org.chancery.engine.persistence.CaseSubjectIds;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.ErasureRepository;
-import org.chancery.engine.persistence.PersonalFieldRepository;
-import org.chancery.engine.persistence.SubmittedPersonalData;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.release.ScheduledDeployer;
+import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.admin.ServiceSuspensionRepository;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.ProcessMetadata;
-import org.chancery.engine.admin.ServiceSuspensionRepository;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.persistence.CaseNumberGenerator;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.CaseSubjectIds;
+import org.chancery.engine.persistence.ErasureRepository;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.persistence.SubmittedPersonalData;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.release.ScheduledDeployer;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardIdScheme;
 import org.chancery.ledger.SubjectKeyStore;
@@ -91,7 +91,8 @@ final class CaseStarter {
                     return startLatestVersion(actor, service, entered, requestKey);
                 } catch (NotPermitted | EngineException.NotFound | EngineException.InvalidInput rejection) {
                     // checked only after a rejection, so the normal path has no extra cost
-                    boolean versionChanged = deployer.awaitDueDeployments() || rejection.code().equals(VERSION_REPLACED);
+                    boolean versionChanged =
+                            deployer.awaitDueDeployments() || rejection.code().equals(VERSION_REPLACED);
                     if (!versionChanged || attempt == MAX_ATTEMPTS) {
                         throw rejection;
                     }
@@ -100,7 +101,8 @@ final class CaseStarter {
         });
     }
 
-    private String startLatestVersion(Actor actor, String service, Map<String, Object> entered, IdempotencyKey requestKey) {
+    private String startLatestVersion(
+            Actor actor, String service, Map<String, Object> entered, IdempotencyKey requestKey) {
         shard.replicateModels();
         ProcessDefinition definition = models.requireLatestActive(service);
         ServiceSuspensionRepository.requireNotSuspended(shard, transactions, service);
@@ -118,7 +120,8 @@ final class CaseStarter {
         try {
             return duplicates.findCaseNumber(requestKey, entered);
         } catch (EngineException.NoQuorum | EngineException.NotCurrent unavailable) {
-            return Optional.empty(); // these errors imply that nothing changed, which only the original error can establish
+            return Optional
+                    .empty(); // these errors imply that nothing changed, which only the original error can establish
         }
     }
 
@@ -131,7 +134,11 @@ final class CaseStarter {
     }
 
     private String submit(
-            Actor actor, ProcessDefinition definition, FormSchema form, Map<String, Object> values, IdempotencyKey requestKey) {
+            Actor actor,
+            ProcessDefinition definition,
+            FormSchema form,
+            Map<String, Object> values,
+            IdempotencyKey requestKey) {
         caseKeys.requireNotErased(actor.personId());
         CaseSubjectIds persons = new CaseSubjectIds(actor.personId(), requestKey.hash());
         SubmittedPersonalData personal = SubmittedPersonalData.ofStartForm(form, values, persons);
@@ -143,9 +150,15 @@ final class CaseStarter {
             requireNoConfirmedErasure(connection, actor.personId());
             CaseRepository cases = new CaseRepository(connection);
             String number = numbers.next(
-                    definition.getKey(), candidate -> cases.findByNumber(candidate).isPresent());
+                    definition.getKey(),
+                    candidate -> cases.findByNumber(candidate).isPresent());
             cases.insert(newEntity(
-                    actor, definition, title(form, values, definition), number, requestKey.hash(), requestKey.contentHash(usedKeys)));
+                    actor,
+                    definition,
+                    title(form, values, definition),
+                    number,
+                    requestKey.hash(),
+                    requestKey.contentHash(usedKeys)));
             cases.updateJurisdiction(number, jurisdiction);
             Map<String, Object> variables = new HashMap<>();
             variables.put("applicant", actor.personId());
@@ -155,7 +168,8 @@ final class CaseStarter {
                     .filter(field -> !field.personal())
                     // set absent fields to null so that FEEL and JUEL can resolve them
                     .forEach(field -> variables.put(field.key(), values.get(field.key())));
-            Map<String, String> commitments = personal.store(new PersonalFieldRepository(connection, keys), number, subjectKeys);
+            Map<String, String> commitments =
+                    personal.store(new PersonalFieldRepository(connection, keys), number, subjectKeys);
             String root = runtime.startProcessInstanceById(definition.getId(), number, variables)
                     .getProcessInstanceId();
             new CaseEventRecorder(connection, root).recordEntered(commitments);
@@ -175,7 +189,8 @@ final class CaseStarter {
      * review. Also locks pending requests so they cannot be confirmed until this transaction ends.
      */
     private static void requireNoConfirmedErasure(Connection connection, String applicant) {
-        if (new ErasureRepository(connection).lockOpen(applicant).stream().anyMatch(erasure -> erasure.state() == State.CONFIRMED)) {
+        if (new ErasureRepository(connection)
+                .lockOpen(applicant).stream().anyMatch(erasure -> erasure.state() == State.CONFIRMED)) {
             throw new NotPermitted("person.erasing", Map.of());
         }
     }

@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.engine.AlertService;
+import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.DeviceService;
-import org.chancery.engine.CityCaseService;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.HouseholdService;
 import org.chancery.engine.alert.DefaultAlertService;
-import org.chancery.engine.persistence.ExceptionTranslator;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.device.DefaultDeviceService;
 import org.chancery.engine.citycases.DefaultCityCaseService;
+import org.chancery.engine.device.DefaultDeviceService;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.household.DefaultHouseholdService;
 import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.persistence.ExceptionTranslator;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -42,7 +42,8 @@ record CityServicesFactory(
 
     CityServices create() {
         CityCaseService cityCases = cityCases();
-        return new CityServices(devices(), alerts(cityCases), cityCases, households()).decorate(ExceptionTranslator::wrap);
+        return new CityServices(devices(), alerts(cityCases), cityCases, households())
+                .decorate(ExceptionTranslator::wrap);
     }
 
     private DeviceService devices() {
@@ -50,7 +51,8 @@ record CityServicesFactory(
     }
 
     private HouseholdService households() {
-        DefaultHouseholdService service = new DefaultHouseholdService(transactions, keys, ledger, decryptor, config.clock());
+        DefaultHouseholdService service =
+                new DefaultHouseholdService(transactions, keys, ledger, decryptor, config.clock());
         if (shard.isMain()) {
             leaderTasks.add(service::finishErasures);
         }
@@ -58,7 +60,8 @@ record CityServicesFactory(
     }
 
     private AlertService alerts(CityCaseService cityCases) {
-        DefaultAlertService service = new DefaultAlertService(transactions, cityCases, PublicReasonValidator::validateFormat, config.clock());
+        DefaultAlertService service =
+                new DefaultAlertService(transactions, cityCases, PublicReasonValidator::validateFormat, config.clock());
         if (shard.isMain()) {
             leaderTasks.add(service::escalateOverdue);
         }
@@ -66,6 +69,7 @@ record CityServicesFactory(
     }
 
     private CityCaseService cityCases() {
-        return new DefaultCityCaseService(config, shard, engine, transactions, keys, models, PublicReasonValidator::validateFormat);
+        return new DefaultCityCaseService(
+                config, shard, engine, transactions, keys, models, PublicReasonValidator::validateFormat);
     }
 }

@@ -11,27 +11,27 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.NotCurrent;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.WitnessProgress;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseLeafRepository;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.conformance.CaseConformance;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseLeafRepository;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.CertificationStatus;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
@@ -71,7 +71,8 @@ final class DefaultCaseCertificationService implements CaseCertificationService 
     }
 
     /** A case with its pseudonym, ledger entries and this node's conformance result. */
-    private record CheckedCase(CaseEntity caseEntity, String pseudonym, List<Long> leaves, Optional<CaseConformance> conformance) {
+    private record CheckedCase(
+            CaseEntity caseEntity, String pseudonym, List<Long> leaves, Optional<CaseConformance> conformance) {
 
         long lastLeaf() {
             return leaves.isEmpty() ? -1 : leaves.getLast();
@@ -79,8 +80,7 @@ final class DefaultCaseCertificationService implements CaseCertificationService 
 
         /** Returns whether the checker has reached the last entry. Checkers reread the log after a start. */
         boolean isFullyChecked() {
-            return conformance.filter(result -> result.lastLeaf() >= lastLeaf())
-                    .isPresent();
+            return conformance.filter(result -> result.lastLeaf() >= lastLeaf()).isPresent();
         }
 
         boolean hasEnded() {
@@ -106,8 +106,9 @@ final class DefaultCaseCertificationService implements CaseCertificationService 
             List<Finding> findings = checked.conformance()
                     .map(result -> new CaseFindingAssembler(result, new DeviationRepository(tx, caseNumber)).assemble())
                     .orElse(List.of());
-            CertificationStatus status =
-                    checked.hasEnded() ? ledger.witnesses().certificationStatus(checked.pseudonym(), checked.lastLeaf()) : CertificationStatus.noPolicy();
+            CertificationStatus status = checked.hasEnded()
+                    ? ledger.witnesses().certificationStatus(checked.pseudonym(), checked.lastLeaf())
+                    : CertificationStatus.noPolicy();
             List<WitnessProgress> witnesses = checked.leaves().isEmpty()
                     ? List.of()
                     : new WitnessProgressReader(checked.pseudonym(), checked.leaves()).read(ledger.witnesses());
@@ -138,7 +139,8 @@ final class DefaultCaseCertificationService implements CaseCertificationService 
     @Override
     public Optional<String> certificates(Actor actor, String caseNumber) {
         return transactions
-                .run(connection -> withVisibleCase(connection, actor, caseNumber, (tx, checked) -> Optional.of(checked)))
+                .run(connection ->
+                        withVisibleCase(connection, actor, caseNumber, (tx, checked) -> Optional.of(checked)))
                 .filter(CheckedCase::hasEnded)
                 .flatMap(checked -> ledger.witnesses().certificates(checked.pseudonym(), checked.lastLeaf()));
     }
@@ -163,7 +165,8 @@ final class DefaultCaseCertificationService implements CaseCertificationService 
                     if (!repository.addReason(deviation, proposals.size(), toPerson(actor, role), validReason)) {
                         throw new NotCurrent(null); // another reason was added concurrently
                     }
-                    new CaseEventRecorder(tx, checked.caseEntity().rootId()).recordDeviationProposal(deviation, role, validReason);
+                    new CaseEventRecorder(tx, checked.caseEntity().rootId())
+                            .recordDeviationProposal(deviation, role, validReason);
                     return checked;
                 }));
     }
@@ -178,7 +181,8 @@ final class DefaultCaseCertificationService implements CaseCertificationService 
                     DeviationRepository repository = new DeviationRepository(tx, caseNumber);
                     String reason = checked.conformance().stream()
                             .flatMap(result -> result.findings().stream())
-                            .filter(candidate -> candidate.kind() == CheckerFinding.Kind.PROPOSED && candidate.leaf() == proposal)
+                            .filter(candidate ->
+                                    candidate.kind() == CheckerFinding.Kind.PROPOSED && candidate.leaf() == proposal)
                             .filter(candidate -> found.isReferencedBy(candidate))
                             .map(candidate -> candidate.details().get("ground"))
                             .findFirst()
@@ -191,11 +195,13 @@ final class DefaultCaseCertificationService implements CaseCertificationService 
                     if (number < 0) {
                         throw new NotFound("ground", caseNumber + "/" + proposal);
                     }
-                    requireIndependentConfirmer(actor, role, proposals.get(number).by(), deviation);
+                    requireIndependentConfirmer(
+                            actor, role, proposals.get(number).by(), deviation);
                     if (!repository.confirm(deviation, number, toPerson(actor, role))) {
                         throw new AlreadyDone("deviation.recorded", Map.of());
                     }
-                    new CaseEventRecorder(tx, checked.caseEntity().rootId()).recordDeviationConfirmation(deviation, role, reason, proposal);
+                    new CaseEventRecorder(tx, checked.caseEntity().rootId())
+                            .recordDeviationConfirmation(deviation, role, reason, proposal);
                     return checked;
                 }));
     }
@@ -212,14 +218,16 @@ final class DefaultCaseCertificationService implements CaseCertificationService 
         if (role != Role.AUDITOR && proposer.role() != Role.AUDITOR) {
             throw new NotPermitted("deviation.no-auditor", Map.of());
         }
-        PrivatePart entry = decryptor.apply(ledger.leaf(deviation.leaf()))
+        PrivatePart entry = decryptor
+                .apply(ledger.leaf(deviation.leaf()))
                 .orElseThrow(() -> new NotPermitted("deviation.act-unreadable", Map.of()));
         if (entry.actor().filter(actor.personId()::equals).isPresent()) {
             throw new NotPermitted("deviation.own-act", Map.of());
         }
     }
 
-    private static CheckerFinding requireOpenDeviation(Connection connection, Actor actor, CheckedCase checked, FindingRef deviation) {
+    private static CheckerFinding requireOpenDeviation(
+            Connection connection, Actor actor, CheckedCase checked, FindingRef deviation) {
         if (checked.caseEntity().applicant().equals(actor.personId())) {
             throw new NotPermitted("deviation.own-case", Map.of());
         }
@@ -258,13 +266,16 @@ final class DefaultCaseCertificationService implements CaseCertificationService 
     }
 
     /** Applies a function to a visible case. A case hidden from the user is reported as not found. */
-    private <T> T withVisibleCase(Connection connection, Actor actor, String number, BiFunction<Connection, CheckedCase, T> action) {
+    private <T> T withVisibleCase(
+            Connection connection, Actor actor, String number, BiFunction<Connection, CheckedCase, T> action) {
         CaseRepository cases = new CaseRepository(connection);
         CaseEntity caseEntity = cases.findByNumber(number)
                 .filter(found -> rights.visibility(actor, found, cases).isPresent())
                 .orElseThrow(() -> new NotFound("case", number));
         CaseLeafRepository leaves = new CaseLeafRepository(connection);
         String pseudonym = leaves.pseudonym(caseEntity.rootId()).orElse("");
-        return action.apply(connection, new CheckedCase(caseEntity, pseudonym, leaves.findByCase(number), conformanceLookup.apply(pseudonym)));
+        return action.apply(
+                connection,
+                new CheckedCase(caseEntity, pseudonym, leaves.findByCase(number), conformanceLookup.apply(pseudonym)));
     }
 }

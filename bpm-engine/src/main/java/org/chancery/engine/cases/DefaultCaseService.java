@@ -4,20 +4,19 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.DecisionReevaluation;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.backtest.CaseRecordLocator;
 import org.chancery.engine.backtest.DecisionReevaluator;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.authorization.CaseAccessPolicy;
-import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.task.ActorAuthority;
 import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.Receipt;
@@ -89,10 +88,11 @@ final class DefaultCaseService implements CaseService {
 
     @Override
     public View view(Actor actor, String caseNumber, long leaf) {
-        VisibleCase visible = transactions.run(connection -> withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> {
-            requireLeaf(connection, caseEntity, leaf);
-            return VisibleCase.of(connection, caseEntity, visibility);
-        }));
+        VisibleCase visible = transactions.run(
+                connection -> withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> {
+                    requireLeaf(connection, caseEntity, leaf);
+                    return VisibleCase.of(connection, caseEntity, visibility);
+                }));
         return pastViews.view(
                 visible.caseEntity(),
                 visible.visibility(),
@@ -118,32 +118,38 @@ final class DefaultCaseService implements CaseService {
                 connection,
                 actor,
                 caseNumber,
-                (caseEntity, visibility) -> StaffIdResolver.resolveAll(trail.read(connection, caseEntity, visibility), connection, caseEntity)));
+                (caseEntity, visibility) -> StaffIdResolver.resolveAll(
+                        trail.read(connection, caseEntity, visibility), connection, caseEntity)));
     }
 
     @Override
     public Receipt receipt(Actor actor, String caseNumber, long leaf) {
-        VisibleCase visible = transactions.run(connection -> withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> {
-            requireLeaf(connection, caseEntity, leaf);
-            return VisibleCase.of(connection, caseEntity, visibility);
-        }));
+        VisibleCase visible = transactions.run(
+                connection -> withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> {
+                    requireLeaf(connection, caseEntity, leaf);
+                    return VisibleCase.of(connection, caseEntity, visibility);
+                }));
         return receipts.receiptForViewer(visible.salt(), visible.visibility(), leaf);
     }
 
     @Override
     public List<DecisionReevaluation> reevaluateDecisions(Actor actor, String caseNumber, long leaf) {
-        Map.Entry<CaseRecordLocator, Visibility> visible =
-                transactions.run(connection -> withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> {
+        Map.Entry<CaseRecordLocator, Visibility> visible = transactions.run(connection ->
+                withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> {
                     requireLeaf(connection, caseEntity, leaf);
-                    return Map.entry(CaseRecordLocator.of(connection, caseEntity.number(), caseEntity.rootId()), visibility);
+                    return Map.entry(
+                            CaseRecordLocator.of(connection, caseEntity.number(), caseEntity.rootId()), visibility);
                 }));
         return reevaluator.reevaluateAll(visible.getKey(), leaf, visible.getValue());
     }
 
     @Override
     public CaseProofPage proofPage(Actor actor, String caseNumber) {
-        VisibleCase visible = transactions.run(
-                connection -> withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> VisibleCase.of(connection, caseEntity, visibility)));
+        VisibleCase visible = transactions.run(connection -> withVisibleCase(
+                connection,
+                actor,
+                caseNumber,
+                (caseEntity, visibility) -> VisibleCase.of(connection, caseEntity, visibility)));
         return receipts.proofPage(visible.caseEntity(), visible.salt(), visible.visibility(), visible.leaves());
     }
 
@@ -172,10 +178,12 @@ final class DefaultCaseService implements CaseService {
     }
 
     /** Applies a function to a visible case. A case hidden from the user is reported as not found. */
-    private <T> T withVisibleCase(Connection connection, Actor actor, String number, BiFunction<CaseEntity, Visibility, T> action) {
+    private <T> T withVisibleCase(
+            Connection connection, Actor actor, String number, BiFunction<CaseEntity, Visibility, T> action) {
         CaseRepository cases = new CaseRepository(connection);
         return cases.findByNumber(number)
-                .flatMap(caseEntity -> rights.visibility(actor, caseEntity, cases).map(visibility -> action.apply(caseEntity, visibility)))
+                .flatMap(caseEntity -> rights.visibility(actor, caseEntity, cases)
+                        .map(visibility -> action.apply(caseEntity, visibility)))
                 .orElseThrow(() -> new EngineException.NotFound("case", number));
     }
 }

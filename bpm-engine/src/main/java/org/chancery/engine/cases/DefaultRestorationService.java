@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RowRestoration;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.cluster.RestorationService;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.register.RegisterRepository;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
@@ -38,8 +38,8 @@ final class DefaultRestorationService implements RestorationService {
         }
         ActorContext.runAs(
                 administrator,
-                () -> transactions.run(
-                        connection -> insertIfAbsent(connection, restoration, "role", Actor.Role.ADMINISTRATOR.name())));
+                () -> transactions.run(connection ->
+                        insertIfAbsent(connection, restoration, "role", Actor.Role.ADMINISTRATOR.name())));
     }
 
     @Override
@@ -47,8 +47,10 @@ final class DefaultRestorationService implements RestorationService {
         transactions.run(connection -> insertIfAbsent(connection, restoration, "by", "operator"));
     }
 
-    private static boolean insertIfAbsent(Connection connection, RowRestoration restoration, String member, String value) {
-        boolean inserted = new RegisterRepository(connection).putIfAbsent(REGISTER, restoration.id(), restoration.node());
+    private static boolean insertIfAbsent(
+            Connection connection, RowRestoration restoration, String member, String value) {
+        boolean inserted =
+                new RegisterRepository(connection).putIfAbsent(REGISTER, restoration.id(), restoration.node());
         if (inserted) {
             CaseEventRecorder.annotate(connection, transition(restoration).with(member, value));
         }
@@ -64,7 +66,8 @@ final class DefaultRestorationService implements RestorationService {
                         "key", row.key(),
                         "columns", row.columns()))
                 .toList();
-        return new BusinessTransition("rows-restored", ClockUtil.getCurrentTime().toInstant())
+        return new BusinessTransition(
+                        "rows-restored", ClockUtil.getCurrentTime().toInstant())
                 .with("node", restoration.node())
                 .with("tables", tables)
                 .with("ground", PublicReasonValidator.validateFormat(restoration.ground()))

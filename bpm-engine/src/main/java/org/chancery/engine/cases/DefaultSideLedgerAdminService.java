@@ -8,14 +8,14 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.SideLedgerAdminService;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.register.RegisterRepository;
 import org.chancery.engine.shard.DefaultShardCoordinator;
-import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.SideLedgerService;
 
 /**
@@ -44,11 +44,13 @@ final class DefaultSideLedgerAdminService implements SideLedgerAdminService, Run
             throw new EngineException.NotPermitted("ledgers.administrators-only", Map.of());
         }
         Actor.Role role = ownJournal ? Actor.Role.CITY_OPERATOR : Actor.Role.ADMINISTRATOR;
-        BusinessTransition added = transition(SideLedgerService.ADDED, describe(name)).with("role", role.name());
+        BusinessTransition added =
+                transition(SideLedgerService.ADDED, describe(name)).with("role", role.name());
         ActorContext.runAs(
                 actor,
                 () -> transactions.run(connection -> {
-                    boolean inserted = new RegisterRepository(connection).putIfAbsent(DefaultShardCoordinator.LEDGERS, name, "added");
+                    boolean inserted = new RegisterRepository(connection)
+                            .putIfAbsent(DefaultShardCoordinator.LEDGERS, name, "added");
                     if (inserted) {
                         CaseEventRecorder.annotate(connection, added);
                     }
@@ -70,7 +72,8 @@ final class DefaultSideLedgerAdminService implements SideLedgerAdminService, Run
     @Override
     public void run() {
         Instant now = clock.instant();
-        if (now.isBefore(lastAnchoredAt) || Duration.between(lastAnchoredAt, now).compareTo(ANCHOR_INTERVAL) >= 0) {
+        if (now.isBefore(lastAnchoredAt)
+                || Duration.between(lastAnchoredAt, now).compareTo(ANCHOR_INTERVAL) >= 0) {
             for (SideLedgerAnchor due : ledgers.pendingAnchors()) {
                 transactions.run(connection -> {
                     long number = new RegisterRepository(connection).next("anchors of " + due.log());

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Actor;
-import org.chancery.engine.CaseCertificationService.Person;
 import org.chancery.engine.CaseCertificationService.FindingRef;
+import org.chancery.engine.CaseCertificationService.Person;
 import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.register.RegisterRepository;
 
@@ -48,7 +48,9 @@ final class DeviationRepository {
     /** Returns the proposed reasons, oldest first. */
     List<ProposedReason> findReasons(FindingRef deviation) {
         List<ProposedReason> reasons = new ArrayList<>();
-        for (Optional<String> next = findReason(deviation, 0); next.isPresent(); next = findReason(deviation, reasons.size())) {
+        for (Optional<String> next = findReason(deviation, 0);
+                next.isPresent();
+                next = findReason(deviation, reasons.size())) {
             Map<String, String> value = fromJson(next.get());
             reasons.add(new ProposedReason(toPerson(value), value.get("ground")));
         }
@@ -75,7 +77,8 @@ final class DeviationRepository {
     /** @return false, with nothing changed, if the deviation is already confirmed */
     boolean confirm(FindingRef deviation, int number, Person by) {
         return findConfirmation(deviation).isEmpty()
-                && registers.putIfAbsent(CONFIRMED, fingerprintKey(deviation), toJson(by, "number", String.valueOf(number)));
+                && registers.putIfAbsent(
+                        CONFIRMED, fingerprintKey(deviation), toJson(by, "number", String.valueOf(number)));
     }
 
     /** Returns the key for reasons. Those that predate fingerprints keep their shared legacy key. */

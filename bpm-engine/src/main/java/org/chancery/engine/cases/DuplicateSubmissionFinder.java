@@ -6,13 +6,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseSubjectIds;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.SubmittedPersonalData;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.CaseSubjectIds;
+import org.chancery.engine.persistence.SubmittedPersonalData;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** Makes submissions idempotent: finds the case from an earlier attempt and verifies that the data matches. */
@@ -23,7 +23,11 @@ final class DuplicateSubmissionFinder {
     private final SubjectKeyStore keys;
     private final FormInputValidator input;
 
-    DuplicateSubmissionFinder(TransactionRunner transactions, DefaultModelService models, SubjectKeyStore keys, FormInputValidator input) {
+    DuplicateSubmissionFinder(
+            TransactionRunner transactions,
+            DefaultModelService models,
+            SubjectKeyStore keys,
+            FormInputValidator input) {
         this.transactions = transactions;
         this.models = models;
         this.keys = keys;
@@ -38,9 +42,10 @@ final class DuplicateSubmissionFinder {
     Optional<String> findCaseNumber(IdempotencyKey requestKey, Map<String, Object> entered) {
         Optional<CaseEntity> existing =
                 transactions.run(connection -> new CaseRepository(connection).findByIdempotencyKey(requestKey.hash()));
-        existing.filter(caseEntity -> !hasSameContent(caseEntity, requestKey, entered)).ifPresent(caseEntity -> {
-            throw new AlreadyDone("case.key-used", Map.of("case", caseEntity.number()));
-        });
+        existing.filter(caseEntity -> !hasSameContent(caseEntity, requestKey, entered))
+                .ifPresent(caseEntity -> {
+                    throw new AlreadyDone("case.key-used", Map.of("case", caseEntity.number()));
+                });
         return existing.map(CaseEntity::number);
     }
 
@@ -57,7 +62,8 @@ final class DuplicateSubmissionFinder {
         }
         TreeMap<String, byte[]> subjectKeys = new TreeMap<>();
         persons.forEach(person -> keys.find(person).ifPresent(key -> subjectKeys.put(person, key)));
-        return subjectKeys.size() == persons.size() && requestKey.contentHash(subjectKeys).equals(caseEntity.contentHash());
+        return subjectKeys.size() == persons.size()
+                && requestKey.contentHash(subjectKeys).equals(caseEntity.contentHash());
     }
 
     private Set<String> persons(CaseEntity caseEntity, Map<String, Object> entered) {
@@ -65,7 +71,8 @@ final class DuplicateSubmissionFinder {
                 .process(caseEntity.definitionId())
                 .startForm()
                 .map(form -> models.files().form(caseEntity.definitionId(), form))
-                .map(form -> SubmittedPersonalData.ofStartForm(form, input.validate(form, entered), CaseSubjectIds.of(caseEntity))
+                .map(form -> SubmittedPersonalData.ofStartForm(
+                                form, input.validate(form, entered), CaseSubjectIds.of(caseEntity))
                         .persons())
                 .orElse(Set.of());
     }

@@ -9,56 +9,56 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.chancery.engine.BackOfficeServices;
+import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.ReleaseService;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ErasureService;
-import org.chancery.engine.SideLedgerAdminService;
 import org.chancery.engine.ModelService;
-import org.chancery.engine.CaseCertificationService;
+import org.chancery.engine.ReleaseService;
 import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.ServiceTaskHandler;
+import org.chancery.engine.SideLedgerAdminService;
 import org.chancery.engine.StateHash;
 import org.chancery.engine.UserTaskService;
-import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.WorkbenchServices;
-import org.chancery.engine.BackOfficeServices;
+import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.backtest.DecisionReevaluator;
-import org.chancery.engine.persistence.ExceptionTranslator;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.cluster.EngineServices;
 import org.chancery.engine.conformance.CaseConformance;
-import org.chancery.engine.sla.CalendarRecorder;
-import org.chancery.engine.release.ReleaseMigrationTask;
-import org.chancery.engine.release.ScheduledDeployer;
-import org.chancery.engine.release.ReleaseOnlyDeploymentGuard;
+import org.chancery.engine.documents.TaskDraftCleanupListener;
 import org.chancery.engine.erasure.CaseErasureExecutor;
-import org.chancery.engine.erasure.ErasureCertificateFinder;
 import org.chancery.engine.erasure.DefaultErasureService;
+import org.chancery.engine.erasure.ErasureCertificateFinder;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.inbox.CaseSearchIndexer;
 import org.chancery.engine.membership.MembershipApprovalService;
-import org.chancery.engine.membership.StandaloneClusterNodeService;
 import org.chancery.engine.membership.SchemaUpgrader;
+import org.chancery.engine.membership.StandaloneClusterNodeService;
 import org.chancery.engine.message.CrossShardMessageRelay;
 import org.chancery.engine.message.SendMessageDelegate;
-import org.chancery.engine.model.RestrictedExpressionEvaluator;
-import org.chancery.engine.model.FeelOnlyScriptEngineResolver;
-import org.chancery.engine.model.RestrictedVariableSerializer;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.DeploymentGuard;
+import org.chancery.engine.model.FeelOnlyScriptEngineResolver;
 import org.chancery.engine.model.MessageDeclarations;
 import org.chancery.engine.model.ModelRuleChecker;
 import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.model.RestrictedExpressionEvaluator;
+import org.chancery.engine.model.RestrictedVariableSerializer;
 import org.chancery.engine.model.TemplateHandler;
-import org.chancery.engine.documents.TaskDraftCleanupListener;
-import org.chancery.engine.authorization.CaseAccessPolicy;
-import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.persistence.ExceptionTranslator;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.release.ReleaseMigrationTask;
+import org.chancery.engine.release.ReleaseOnlyDeploymentGuard;
+import org.chancery.engine.release.ScheduledDeployer;
 import org.chancery.engine.shard.DefaultShardCoordinator;
-import org.chancery.engine.task.TaskGuardParseListener;
-import org.chancery.engine.task.TaskAuthorizationSession;
+import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.sla.CalendarRecorder;
 import org.chancery.engine.task.AuthorizedExternalTaskSelector;
 import org.chancery.engine.task.DefaultUserTaskService;
+import org.chancery.engine.task.TaskAuthorizationSession;
+import org.chancery.engine.task.TaskGuardParseListener;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
@@ -85,7 +85,11 @@ public final class EngineBootstrap {
 
     /** The services and background components of one engine. */
     public record Components(
-            EngineServices services, LeaderTaskScheduler leaderTasks, CachePrefetcher prefetcher, Runnable deployServices, DefaultModelService models) {}
+            EngineServices services,
+            LeaderTaskScheduler leaderTasks,
+            CachePrefetcher prefetcher,
+            Runnable deployServices,
+            DefaultModelService models) {}
 
     /** Creates the bootstrap for an engine without other shards. */
     public EngineBootstrap(EngineConfig config, SubjectKeyStore keys) {
@@ -101,13 +105,17 @@ public final class EngineBootstrap {
     }
 
     private Map<Object, Object> createHandlerBeans() {
-        Map<Object, Object> beans = new HashMap<>(Map.of(MessageDeclarations.HANDLER_NAME, new SendMessageDelegate(shard, CaseLifecycleListener::findCaseNumber)));
+        Map<Object, Object> beans = new HashMap<>(Map.of(
+                MessageDeclarations.HANDLER_NAME,
+                new SendMessageDelegate(shard, CaseLifecycleListener::findCaseNumber)));
         TemplateHandler.NAMES.forEach(name -> beans.put(name, delegate(this::findTemplate)));
         for (ServiceBundle service : config.services()) {
-            for (Map.Entry<String, ServiceTaskHandler> handler : service.handlers().entrySet()) {
+            for (Map.Entry<String, ServiceTaskHandler> handler :
+                    service.handlers().entrySet()) {
                 ServiceTaskDelegate delegate = delegate(execution -> handler.getValue());
                 if (beans.put(handler.getKey(), delegate) != null) {
-                    throw new IllegalArgumentException("two services define a handler named '" + handler.getKey() + "'");
+                    throw new IllegalArgumentException(
+                            "two services define a handler named '" + handler.getKey() + "'");
                 }
             }
         }
@@ -158,13 +166,15 @@ public final class EngineBootstrap {
         listeners.add(new TaskGuardParseListener());
         listeners.add(new TaskDraftCleanupListener());
         engine.setCustomPreBPMNParseListeners(listeners);
-        engine.setCustomSessionFactories(List.of(TaskAuthorizationSession.factory(shard, config.clock()), AuthorizedExternalTaskSelector.factory()));
+        engine.setCustomSessionFactories(List.of(
+                TaskAuthorizationSession.factory(shard, config.clock()), AuthorizedExternalTaskSelector.factory()));
         List<HistoryEventHandler> handlers = new ArrayList<>(engine.getCustomHistoryEventHandlers());
         handlers.add(searchIndexer);
         engine.setCustomHistoryEventHandlers(handlers);
 
         Deployer guard = new DeploymentGuard(modelCheck());
-        engine.setCustomPreDeployers(config.directDeployment() ? List.of(guard) : List.of(new ReleaseOnlyDeploymentGuard(), guard));
+        engine.setCustomPreDeployers(
+                config.directDeployment() ? List.of(guard) : List.of(new ReleaseOnlyDeploymentGuard(), guard));
     }
 
     private ModelRuleChecker modelCheck() {
@@ -198,14 +208,7 @@ public final class EngineBootstrap {
         DefaultCaseService cases = new DefaultCaseService(
                 transactions,
                 new CaseStarter(
-                        transactions,
-                        models,
-                        deployer,
-                        engine.getRuntimeService(),
-                        keys,
-                        input,
-                        shard,
-                        config.clock()),
+                        transactions, models, deployer, engine.getRuntimeService(), keys, input, shard, config.clock()),
                 rights,
                 fields,
                 new CasePositionReader(engine, models.files()),
@@ -215,8 +218,10 @@ public final class EngineBootstrap {
                 new DecisionReevaluator(transactions, ledger, decryptor));
         DefaultUserTaskService tasks = new DefaultUserTaskService(transactions, engine, models, keys, input);
         CaseErasureExecutor erasureExecutor = new CaseErasureExecutor(transactions, keys, config.clock());
-        DefaultSideLedgerAdminService ledgers = new DefaultSideLedgerAdminService(transactions, ledger.sideLedgers(), config.clock());
-        SchemaUpgrader upgrades = new SchemaUpgrader(transactions, config.clock(), ledger.messaging(), shard::mainVersion);
+        DefaultSideLedgerAdminService ledgers =
+                new DefaultSideLedgerAdminService(transactions, ledger.sideLedgers(), config.clock());
+        SchemaUpgrader upgrades =
+                new SchemaUpgrader(transactions, config.clock(), ledger.messaging(), shard::mainVersion);
         searchIndexer.initialize(models.files());
         List<Runnable> leaderTasks = new ArrayList<>(List.of(
                 upgrades,
@@ -225,13 +230,15 @@ public final class EngineBootstrap {
                 shard.isMain() ? deployer::deployDue : () -> {},
                 new ReleaseMigrationTask(shard, ledger, transactions, config.clock()),
                 new StateHashRecorder(transactions, latestStateHash),
-                new CrossShardMessageRelay(shard, transactions, engine.getRuntimeService(), models.files(), config.clock()),
+                new CrossShardMessageRelay(
+                        shard, transactions, engine.getRuntimeService(), models.files(), config.clock()),
                 ledgers));
         config.recordKey().ifPresent(key -> leaderTasks.add(new NodeKeyRecorder(transactions, config.nodeId(), key)));
         CachePrefetcher prefetcher = new CachePrefetcher();
-        CaseCertificationService certifications = new DefaultCaseCertificationService(transactions, rights, ledger, decryptor, conformanceLookup, new PublicReasonValidator(keys));
-        ErasureService erasures =
-                new DefaultErasureService(transactions, models, keys, config.clock(), erasureExecutor, new ErasureCertificateFinder(ledger));
+        CaseCertificationService certifications = new DefaultCaseCertificationService(
+                transactions, rights, ledger, decryptor, conformanceLookup, new PublicReasonValidator(keys));
+        ErasureService erasures = new DefaultErasureService(
+                transactions, models, keys, config.clock(), erasureExecutor, new ErasureCertificateFinder(ledger));
         BackOfficeServices backOffice = new BackOfficeServicesFactory(
                         config,
                         shard,
@@ -268,9 +275,11 @@ public final class EngineBootstrap {
                 new EngineServices(
                         ExceptionTranslator.wrap(
                                 ModelService.class,
-                                deployer
-                                        .deniedAttempts()
-                                        .recordingDenials(ModelService.class, models, Map.of("deploy", ReleaseService.EntryPoint.DEPLOYMENT))),
+                                deployer.deniedAttempts()
+                                        .recordingDenials(
+                                                ModelService.class,
+                                                models,
+                                                Map.of("deploy", ReleaseService.EntryPoint.DEPLOYMENT))),
                         ExceptionTranslator.wrap(CaseService.class, cases),
                         ExceptionTranslator.wrap(UserTaskService.class, tasks),
                         backOffice,
@@ -294,8 +303,8 @@ public final class EngineBootstrap {
                         ExceptionTranslator.wrap(SideLedgerAdminService.class, ledgers),
                         new DefaultShardCoordinator(transactions, ledger.sideLedgers(), shard, config.clock()),
                         ledger.messaging()
-                                .map(members ->
-                                        new MembershipApprovalService(transactions, config.clock(), members.membership(), upgrades))),
+                                .map(members -> new MembershipApprovalService(
+                                        transactions, config.clock(), members.membership(), upgrades))),
                 new LeaderTaskScheduler(leaderTasks, config.timers().leaderTasks()),
                 prefetcher,
                 // new models may call handlers that nodes on the previous release do not have

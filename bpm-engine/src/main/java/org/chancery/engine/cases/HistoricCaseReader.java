@@ -12,13 +12,13 @@ import java.util.function.Function;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.CaseService.View;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.cases.CasePositionReader.ActivityRun;
 import org.chancery.engine.cases.HistoricRowSet.Row;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
@@ -40,7 +40,11 @@ final class HistoricCaseReader {
     private final DeploymentResourceCache files;
     private final CaseFieldReader fields;
 
-    HistoricCaseReader(Ledger ledger, Function<Leaf, Optional<PrivatePart>> decryptor, DeploymentResourceCache files, CaseFieldReader fields) {
+    HistoricCaseReader(
+            Ledger ledger,
+            Function<Leaf, Optional<PrivatePart>> decryptor,
+            DeploymentResourceCache files,
+            CaseFieldReader fields) {
         this.ledger = ledger;
         this.decryptor = decryptor;
         this.files = files;
@@ -52,9 +56,11 @@ final class HistoricCaseReader {
      * @param leaves indexes of its records up to the requested one, ascending
      */
     View view(CaseEntity current, Visibility visibility, List<Long> leaves) {
-        HistoricRowSet rows = new HistoricRowSet(Set.of("CH_CASE", "CH_FIELD", EXECUTIONS, INCIDENTS, ACTIVITY_INSTANCES, VARIABLES));
-        leaves.forEach(leaf ->
-                decryptor.apply(ledger.leaf(leaf)).ifPresent(part -> part.images().forEach(rows::apply)));
+        HistoricRowSet rows =
+                new HistoricRowSet(Set.of("CH_CASE", "CH_FIELD", EXECUTIONS, INCIDENTS, ACTIVITY_INSTANCES, VARIABLES));
+        leaves.forEach(leaf -> decryptor
+                .apply(ledger.leaf(leaf))
+                .ifPresent(part -> part.images().forEach(rows::apply)));
         CaseEntity historic = rows.select("CH_CASE", "NUMBER_", current.number())
                 .findFirst()
                 .map(row -> toEntity(current, row))
@@ -93,7 +99,8 @@ final class HistoricCaseReader {
     /** Returns the elements of the executions that have no children. */
     private static List<String> tokens(CaseEntity historic, HistoricRowSet rows) {
         List<Row> executions = rows.select(EXECUTIONS, PROCESS_INSTANCE_COLUMN, historic.rootId())
-                .filter(execution -> !execution.isTrue("IS_EVENT_SCOPE_")) // a subprocess that ended and may be compensated
+                .filter(execution ->
+                        !execution.isTrue("IS_EVENT_SCOPE_")) // a subprocess that ended and may be compensated
                 .toList();
         Set<String> enclosing = new HashSet<>();
         executions.forEach(execution -> enclosing.add(execution.text("PARENT_ID_")));
@@ -149,8 +156,9 @@ final class HistoricCaseReader {
         return fields.decrypt(
                 historic.number(),
                 rows.select("CH_FIELD", "CASE_NUMBER_", historic.number())
-                        .map(row -> new PersonalFieldRepository.EncryptedRow(row.text("FIELD_"), row.text("PERSON_ID_"), (byte[])
-                                row.values().get("CIPHERTEXT_")))
+                        .map(row -> new PersonalFieldRepository.EncryptedRow(
+                                row.text("FIELD_"), row.text("PERSON_ID_"), (byte[])
+                                        row.values().get("CIPHERTEXT_")))
                         .toList());
     }
 }

@@ -9,7 +9,11 @@ import org.operaton.bpm.engine.impl.jobexecutor.JobExecutor;
 
 /** Runs jobs and background tasks only while the commit gate is open. */
 public record LeaderLifecycle(
-        EngineCacheInvalidator caches, StartupDeployer deployer, LeaderTaskScheduler leaderTasks, Optional<JobExecutor> jobs, Duration jobPolling)
+        EngineCacheInvalidator caches,
+        StartupDeployer deployer,
+        LeaderTaskScheduler leaderTasks,
+        Optional<JobExecutor> jobs,
+        Duration jobPolling)
         implements RecoveryCoordinator.GateListener {
 
     public LeaderLifecycle {

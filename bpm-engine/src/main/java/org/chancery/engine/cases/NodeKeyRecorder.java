@@ -1,9 +1,9 @@
 package org.chancery.engine.cases;
 
 import java.sql.Connection;
+import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.register.RegisterRepository;
 import org.chancery.ledger.NodeSigningKey;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
@@ -40,7 +40,8 @@ final class NodeKeyRecorder implements Runnable {
         if (inserted) {
             CaseEventRecorder.annotate(
                     connection,
-                    new BusinessTransition("node-key", ClockUtil.getCurrentTime().toInstant())
+                    new BusinessTransition(
+                                    "node-key", ClockUtil.getCurrentTime().toInstant())
                             .with("node", node)
                             .with("key", key.text()));
         }

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
-import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.ledger.SubjectKeyStore;
@@ -77,7 +77,13 @@ public final class PublicReasonValidator {
         if (length < CaseCertificationService.MIN_REASON_LENGTH
                 || length > CaseCertificationService.MAX_REASON_LENGTH
                 || !ALLOWED_TEXT.matcher(reason).matches()) {
-            throw invalidReason("deviation.ground-length", Map.of("min", CaseCertificationService.MIN_REASON_LENGTH, "max", CaseCertificationService.MAX_REASON_LENGTH));
+            throw invalidReason(
+                    "deviation.ground-length",
+                    Map.of(
+                            "min",
+                            CaseCertificationService.MIN_REASON_LENGTH,
+                            "max",
+                            CaseCertificationService.MAX_REASON_LENGTH));
         }
         if (LONG_NUMBER.matcher(removeAllowedNumbers.apply(toNfkc(reason))).find()) {
             throw invalidReason("deviation.ground-number", Map.of());

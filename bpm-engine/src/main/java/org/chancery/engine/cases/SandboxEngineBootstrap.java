@@ -3,11 +3,11 @@ package org.chancery.engine.cases;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.sandbox.SandboxServiceLayer;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardReplica;
-import org.chancery.engine.sandbox.SandboxServiceLayer;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
@@ -33,7 +33,8 @@ final class SandboxEngineBootstrap implements SandboxServiceLayer {
     @Override
     public SandboxServiceLayer.Services open(
             ProcessEngineConfigurationImpl engine, Ledger ledger, Function<Leaf, Optional<PrivatePart>> decryptor) {
-        EngineBootstrap.Components components = bootstrap.open(engine, ledger, decryptor, name -> Optional.empty(), Optional::empty);
+        EngineBootstrap.Components components =
+                bootstrap.open(engine, ledger, decryptor, name -> Optional.empty(), Optional::empty);
         components.leaderTasks().close(); // stop the threads; background tasks are run manually
         components.prefetcher().close();
         shard.replicas()
@@ -45,6 +46,7 @@ final class SandboxEngineBootstrap implements SandboxServiceLayer {
                         decryptor,
                         () -> ledger.head().size(),
                         components.services().registry()));
-        return new SandboxServiceLayer.Services(components.services(), components.models(), components.leaderTasks()::runOnCallerThread);
+        return new SandboxServiceLayer.Services(
+                components.services(), components.models(), components.leaderTasks()::runOnCallerThread);
     }
 }

@@ -6,22 +6,22 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Date;
 import java.util.Optional;
-import org.chancery.engine.CaseService;
 import org.chancery.engine.BusinessCalendar;
-import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.CaseService;
 import org.chancery.engine.RegisterStore;
 import org.chancery.engine.ServiceTaskHandler;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseSubjectIds;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.PersonalFieldRepository;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.sla.CaseSlaClock;
+import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.notification.CaseNotificationListener;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.CaseSubjectIds;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.sla.CaseSlaClock;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.impl.context.Context;
@@ -38,7 +38,11 @@ final class ServiceTaskContext implements ServiceTaskHandler.Context {
     private final Optional<BusinessCalendar> calendar;
 
     ServiceTaskContext(
-            DelegateExecution execution, SubjectKeyStore keys, ShardContext shard, Clock clock, Optional<BusinessCalendar> calendar) {
+            DelegateExecution execution,
+            SubjectKeyStore keys,
+            ShardContext shard,
+            Clock clock,
+            Optional<BusinessCalendar> calendar) {
         this.execution = execution;
         this.connection = TransactionRunner.connection(Context.getCommandContext());
         this.keys = keys;
@@ -78,24 +82,28 @@ final class ServiceTaskContext implements ServiceTaskHandler.Context {
             case Date date -> date;
             case LocalDate day -> day.toString();
             default ->
-                throw new IllegalArgumentException("variable '" + name + "' must be text up to " + FormInputValidator.MAX_TEXT_LENGTH
+                throw new IllegalArgumentException("variable '" + name + "' must be text up to "
+                        + FormInputValidator.MAX_TEXT_LENGTH
                         + " characters, a whole number, a double, a boolean or a date, not " + value.getClass());
         };
     }
 
     @Override
     public Optional<String> personalField(String field) {
-        return Optional.ofNullable(
-                        new PersonalFieldRepository(connection, keys).findByCase(caseNumber()).get(field))
+        return Optional.ofNullable(new PersonalFieldRepository(connection, keys)
+                        .findByCase(caseNumber())
+                        .get(field))
                 .flatMap(PersonalFieldRepository.Decrypted::value);
     }
 
     @Override
     public void setPersonalField(String field, String subject, String value) {
-        CaseEntity caseEntity = new CaseRepository(connection).findByNumber(caseNumber()).orElseThrow();
+        CaseEntity caseEntity =
+                new CaseRepository(connection).findByNumber(caseNumber()).orElseThrow();
         String person = CaseSubjectIds.of(caseEntity).forSubject(subject);
         keys.find(person)
-                .ifPresent(key -> new PersonalFieldRepository(connection, keys).put(caseEntity.number(), field, person, key, value));
+                .ifPresent(key -> new PersonalFieldRepository(connection, keys)
+                        .put(caseEntity.number(), field, person, key, value));
     }
 
     @Override
@@ -108,7 +116,10 @@ final class ServiceTaskContext implements ServiceTaskHandler.Context {
     @Override
     public boolean startClock(SlaPolicy policy) {
         return caseClock()
-                .start(policy, calendar.orElseThrow(() -> new IllegalStateException("no service provides a business calendar")));
+                .start(
+                        policy,
+                        calendar.orElseThrow(
+                                () -> new IllegalStateException("no service provides a business calendar")));
     }
 
     @Override

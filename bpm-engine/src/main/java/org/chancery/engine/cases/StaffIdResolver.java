@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.CaseService.Step;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.organisation.StaffRepository;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.task.TaskAuthorizationSession;
 
 /**
@@ -18,7 +18,8 @@ import org.chancery.engine.task.TaskAuthorizationSession;
 final class StaffIdResolver {
 
     /** The JSON member that holds the key, by transition type. */
-    private static final Map<String, String> KEY_MEMBER_BY_TYPE = Map.of("assigned", "to", "delegated", "to", "stood-in", "for");
+    private static final Map<String, String> KEY_MEMBER_BY_TYPE =
+            Map.of("assigned", "to", "delegated", "to", "stood-in", "for");
 
     private StaffIdResolver() {}
 
@@ -26,7 +27,8 @@ final class StaffIdResolver {
         if (steps.stream().noneMatch(step -> KEY_MEMBER_BY_TYPE.containsKey(step.transition()))) {
             return steps;
         }
-        byte[] salt = new CaseLeafRepository(connection).salt(caseEntity.rootId()).orElseThrow();
+        byte[] salt =
+                new CaseLeafRepository(connection).salt(caseEntity.rootId()).orElseThrow();
         Map<Object, String> byKey = new HashMap<>();
         TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).findAll())
                 .forEach(member -> byKey.put(RecordDigests.personKey(salt, member.personId()), member.personId()));

@@ -4,9 +4,9 @@ import java.sql.Connection;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.chancery.engine.StateHash;
+import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.register.RegisterRepository;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
@@ -37,7 +37,8 @@ final class StateHashRecorder implements Runnable {
     }
 
     private static boolean insertIfAbsent(Connection connection, StateHash state) {
-        boolean inserted = new RegisterRepository(connection).putIfAbsent(REGISTER, String.valueOf(state.size()), state.total());
+        boolean inserted =
+                new RegisterRepository(connection).putIfAbsent(REGISTER, String.valueOf(state.size()), state.total());
         if (inserted) {
             CaseEventRecorder.annotate(
                     connection,

@@ -9,9 +9,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.chancery.engine.CaseCertificationService.FindingDescription;
 import org.chancery.engine.conformance.CaseConformance;
-import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.conformance.CheckerFindingFormatter;
+import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.conformance.ModelRef;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.Ledger;
@@ -42,9 +42,13 @@ final class WitnessFindingDescriber {
     Optional<FindingDescription> describe(ConformanceFinding listed) {
         return switch (listed) {
             case ConformanceFinding.Deviation reported ->
-                describeDeviation(reported.caseId(), finding -> matches(finding, reported.leaf(), reported.element(), reported.reason()));
+                describeDeviation(
+                        reported.caseId(),
+                        finding -> matches(finding, reported.leaf(), reported.element(), reported.reason()));
             case ConformanceFinding.Recorded reported ->
-                describeDeviation(reported.caseId(), finding -> matches(finding, reported.of(), reported.element(), reported.reason()));
+                describeDeviation(
+                        reported.caseId(),
+                        finding -> matches(finding, reported.of(), reported.element(), reported.reason()));
             case ConformanceFinding.Unchecked reported -> describeUnchecked(reported);
             case ConformanceFinding.Conformant() -> Optional.empty();
         };
@@ -59,7 +63,11 @@ final class WitnessFindingDescriber {
         return casesAt(reported.leaf()).stream()
                 .flatMap(name -> conformanceLookup.apply(name).stream())
                 .flatMap(result ->
-                        describe(result, result.unchecked(), finding -> matches(finding, reported.leaf(), reported.reason())).stream())
+                        describe(
+                                result,
+                                result.unchecked(),
+                                finding -> matches(finding, reported.leaf(), reported.reason()))
+                                .stream())
                 .findFirst();
     }
 
@@ -77,7 +85,8 @@ final class WitnessFindingDescriber {
         return finding.leaf() == leaf && ENGLISH.format(finding).equals(reason);
     }
 
-    private static Optional<FindingDescription> describe(CaseConformance result, List<CheckerFinding> findings, Predicate<CheckerFinding> filter) {
+    private static Optional<FindingDescription> describe(
+            CaseConformance result, List<CheckerFinding> findings, Predicate<CheckerFinding> filter) {
         return findings.stream()
                 .filter(filter)
                 .findFirst()

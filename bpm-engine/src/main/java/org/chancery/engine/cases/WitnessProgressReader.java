@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.chancery.engine.WitnessProgress;
-import org.chancery.engine.WitnessProgress.Cosigned;
 import org.chancery.engine.WitnessProgress.CheckSummary;
+import org.chancery.engine.WitnessProgress.Cosigned;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
-import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.WitnessService;
+import org.chancery.ledger.WitnessStatus;
 
 /** Derives each witness's progress on one case from what it has signed for the whole log. */
 final class WitnessProgressReader {
@@ -71,7 +71,10 @@ final class WitnessProgressReader {
                                 statement,
                                 item -> item instanceof ConformanceFinding.Recorded finding
                                         && finding.caseId().equals(pseudonym)),
-                        count(statement, item -> item instanceof ConformanceFinding.Unchecked finding && leafSet.contains(finding.leaf())),
+                        count(
+                                statement,
+                                item -> item instanceof ConformanceFinding.Unchecked finding
+                                        && leafSet.contains(finding.leaf())),
                         statement.at()));
     }
 

@@ -4,30 +4,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.chancery.engine.BackOfficeServices;
 import org.chancery.engine.BacktestService;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelDiffService;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.ReleaseService;
-import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ProcessMiningService;
+import org.chancery.engine.ReleaseService;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.WorkbenchServices;
-import org.chancery.engine.BackOfficeServices;
+import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.backtest.DefaultBacktestService;
-import org.chancery.engine.persistence.ExceptionTranslator;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.modeldiff.ModelFilesDiff;
-import org.chancery.engine.draft.WorkbenchPermissions;
 import org.chancery.engine.draft.DefaultDraftService;
-import org.chancery.engine.release.ScheduledDeployer;
-import org.chancery.engine.release.DefaultReleaseService;
+import org.chancery.engine.draft.WorkbenchPermissions;
 import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.processmining.DefaultProcessMiningService;
 import org.chancery.engine.model.DefaultModelCheckService;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.ModelRuleChecker;
-import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.modeldiff.ModelFilesDiff;
+import org.chancery.engine.persistence.ExceptionTranslator;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.processmining.DefaultProcessMiningService;
+import org.chancery.engine.release.DefaultReleaseService;
+import org.chancery.engine.release.ScheduledDeployer;
 import org.chancery.engine.scenario.DefaultScenarioService;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.ledger.Leaf;
@@ -65,7 +65,8 @@ record WorkbenchServicesFactory(
 
     private DraftService drafts() {
         DraftService service = new DefaultDraftService(transactions, models, config.services(), config.clock());
-        return deployer.deniedAttempts().recordingDenials(DraftService.class, service, Map.of("create", ReleaseService.EntryPoint.IMPORT));
+        return deployer.deniedAttempts()
+                .recordingDenials(DraftService.class, service, Map.of("create", ReleaseService.EntryPoint.IMPORT));
     }
 
     private ModelCheckService checks() {
@@ -88,12 +89,16 @@ record WorkbenchServicesFactory(
     }
 
     private ReleaseService releases(ScenarioService scenarios) {
-        return deployer
-                .deniedAttempts()
+        return deployer.deniedAttempts()
                 .recordingDenials(
                         ReleaseService.class,
-                        new DefaultReleaseService(deployer, checks(), scenarios, PublicReasonValidator::validateReleaseReason),
-                        Map.of("propose", ReleaseService.EntryPoint.PROPOSAL, "approve", ReleaseService.EntryPoint.APPROVAL));
+                        new DefaultReleaseService(
+                                deployer, checks(), scenarios, PublicReasonValidator::validateReleaseReason),
+                        Map.of(
+                                "propose",
+                                ReleaseService.EntryPoint.PROPOSAL,
+                                "approve",
+                                ReleaseService.EntryPoint.APPROVAL));
     }
 
     private ProcessMiningService processMining() {

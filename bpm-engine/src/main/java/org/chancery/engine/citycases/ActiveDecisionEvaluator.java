@@ -37,7 +37,9 @@ final class ActiveDecisionEvaluator {
             throw new EngineException.NotFound("decision", key);
         }
         LoadedDecision loaded = cache.compute(
-                key, (unused, cached) -> cached != null && cached.definitionId().equals(latest.getId()) ? cached : load(latest));
+                key,
+                (unused, cached) ->
+                        cached != null && cached.definitionId().equals(latest.getId()) ? cached : load(latest));
         return new StandaloneDecisionEvaluator(loaded.table(), inputs).evaluate(loaded.version(), loaded.sha256());
     }
 

@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.CityCase;
 import org.chancery.engine.CityCaseService.Effect;
 import org.chancery.engine.CityCaseService.Value;
+import org.chancery.engine.CityServices;
+import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.gate.RecordDigests;
 
 /** Queries the engine's history for cases that have the twin in place of an applicant. */
 record CityCaseRepository(Connection connection) {
@@ -78,7 +78,8 @@ record CityCaseRepository(Connection connection) {
         return Jdbc.query(
                 connection,
                 "select c.NUMBER_, c.SERVICE_, c.DEFINITION_ID_, subject.TEXT_, c.STARTED_AT_, c.ROOT_ID_ from CH_CASE c"
-                        + joinVariable("subject", CityCaseService.SUBJECT) + open + " order by c.STARTED_AT_ desc, c.NUMBER_",
+                        + joinVariable("subject", CityCaseService.SUBJECT) + open
+                        + " order by c.STARTED_AT_ desc, c.NUMBER_",
                 row -> new CityCase(
                         row.getString(1),
                         row.getString(2),

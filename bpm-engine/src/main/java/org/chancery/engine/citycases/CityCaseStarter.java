@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseNumberGenerator;
 import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.model.DefaultModelService;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 
@@ -44,7 +44,8 @@ final class CityCaseStarter {
             throw new NotPermitted("city.no-subject", Map.of());
         }
         CaseRepository cases = new CaseRepository(connection);
-        String number = numbers.next(service, candidate -> cases.findByNumber(candidate).isPresent());
+        String number =
+                numbers.next(service, candidate -> cases.findByNumber(candidate).isPresent());
         Actor twin = CityServices.TWIN;
         cases.insert(new CaseEntity(
                 number,

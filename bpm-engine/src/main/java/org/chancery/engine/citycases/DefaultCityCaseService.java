@@ -10,16 +10,16 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RecordId;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.identity.CommandIdContext;
-import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.admin.ServiceSuspensionRepository;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ProcessEngine;
@@ -111,12 +111,14 @@ public final class DefaultCityCaseService implements CityCaseService {
 
     @Override
     public List<Grant> grants(Instant since, Set<String> facts, int limit) {
-        return transactions.run(connection -> new GrantedCaseQuery(connection, jobs.files()).findSince(since, facts, limit));
+        return transactions.run(
+                connection -> new GrantedCaseQuery(connection, jobs.files()).findSince(since, facts, limit));
     }
 
     @Override
     public List<Value> valueHistory(String caseNumber, String variable) {
-        return transactions.run(connection -> new CityCaseRepository(connection).findValueHistory(caseNumber, variable));
+        return transactions.run(
+                connection -> new CityCaseRepository(connection).findValueHistory(caseNumber, variable));
     }
 
     @Override
@@ -124,11 +126,13 @@ public final class DefaultCityCaseService implements CityCaseService {
         if (!actor.hasRole(Actor.Role.DATA_OFFICER)) {
             CityServices.requireReadAccess(actor);
         }
-        return transactions.run(connection -> new TwinAccessRepository(connection).findByEntity(entity, Math.clamp(limit, 0, CaseService.MAX_RESULTS)));
+        return transactions.run(connection -> new TwinAccessRepository(connection)
+                .findByEntity(entity, Math.clamp(limit, 0, CaseService.MAX_RESULTS)));
     }
 
     @Override
     public List<Effect> effects(int limit) {
-        return transactions.run(connection -> new CityCaseRepository(connection).findEffects(Math.clamp(limit, 0, CaseService.MAX_RESULTS)));
+        return transactions.run(connection ->
+                new CityCaseRepository(connection).findEffects(Math.clamp(limit, 0, CaseService.MAX_RESULTS)));
     }
 }

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService.Grant;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.TemplateHandler;
+import org.chancery.engine.persistence.Jdbc;
 
 /** Queries what closed cases have granted. */
 record GrantedCaseQuery(Connection connection, DeploymentResourceCache files) {
@@ -48,7 +48,8 @@ record GrantedCaseQuery(Connection connection, DeploymentResourceCache files) {
                 row -> texts.put(row.getString(1), row.getString(2)),
                 closed.root());
         Map<String, String> issued = new TreeMap<>();
-        for (TemplateHandler template : files.process(closed.definition()).templates().values()) {
+        for (TemplateHandler template :
+                files.process(closed.definition()).templates().values()) {
             if (template instanceof TemplateHandler.Issue issue && texts.containsKey(issue.numberIn())) {
                 issued.put(issue.register(), texts.get(issue.numberIn()));
             }

@@ -13,21 +13,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.Access;
 import org.chancery.engine.CityCaseService.Job;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseSubjectIds;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.PersonalFieldRepository;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.CaseSubjectIds;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ExternalTaskService;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
@@ -90,7 +90,8 @@ record TwinExternalTaskClient(
             if (results.get(CityCaseService.PLACE) instanceof String place) {
                 CaseRepository cases = new CaseRepository(connection);
                 cases.findByNumber(job.caseNumber())
-                        .filter(caseEntity -> caseEntity.isExOfficio() && !caseEntity.title().equals(place))
+                        .filter(caseEntity ->
+                                caseEntity.isExOfficio() && !caseEntity.title().equals(place))
                         .ifPresent(caseEntity -> cases.updateTitle(caseEntity.number(), place));
             }
             tasks.complete(job.id(), worker, toVariables(plain));
@@ -103,7 +104,8 @@ record TwinExternalTaskClient(
         keys.find(person)
                 .ifPresent(key -> results.forEach((field, value) -> {
                     if (value instanceof CityCaseService.PersonalValue it) {
-                        new PersonalFieldRepository(connection, keys).put(job.caseNumber(), field, person, key, it.text());
+                        new PersonalFieldRepository(connection, keys)
+                                .put(job.caseNumber(), field, person, key, it.text());
                     }
                 }));
     }

@@ -6,20 +6,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.chancery.engine.Actor;
+import org.chancery.engine.BackOfficeServices;
+import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseService;
+import org.chancery.engine.DecisionReevaluation;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.ModelService;
-import org.chancery.engine.DecisionReevaluation;
 import org.chancery.engine.RowRestoration;
-import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.UserTaskService;
-import org.chancery.engine.BackOfficeServices;
 import org.chancery.engine.shard.ShardCoordinator;
 import org.chancery.ledger.CaseProofPage;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Receipt;
 
 /** Wraps an engine's services for a cluster: reads are served locally and commands go to the leader. */
@@ -32,7 +32,8 @@ public final class ClusteredServices {
      *
      * @param open whether this node can currently write
      */
-    public static EngineServices join(EngineServices local, Ledger ledger, ClusterMessaging members, BooleanSupplier open, Replay replay) {
+    public static EngineServices join(
+            EngineServices local, Ledger ledger, ClusterMessaging members, BooleanSupplier open, Replay replay) {
         IdempotentCommandExecutor executor = new IdempotentCommandExecutor(local, ledger, open);
         members.registerHandler(LeaderForwarder.TOPIC, executor::handleRequest);
         LeaderForwarder forwarder = new LeaderForwarder(members, executor, replay);
@@ -145,7 +146,8 @@ public final class ClusteredServices {
         }
     }
 
-    private record ForwardingUserTaskService(UserTaskService local, LeaderForwarder forwarder) implements UserTaskService {
+    private record ForwardingUserTaskService(UserTaskService local, LeaderForwarder forwarder)
+            implements UserTaskService {
         @Override
         public List<Task> inbox(Actor actor) {
             return local.inbox(actor);
@@ -190,8 +192,9 @@ public final class ClusteredServices {
 
         @Override
         public List<Version> deploy(Actor actor, String name, Map<String, byte[]> resources) {
-            Set<String> deployed = Set.of(
-                    forwarder.execute(new EngineCommand.Deploy(actor, name, resources)).split("\n"));
+            Set<String> deployed = Set.of(forwarder
+                    .execute(new EngineCommand.Deploy(actor, name, resources))
+                    .split("\n"));
             return local.versions().stream()
                     .filter(version -> deployed.contains(version.definitionId()))
                     .toList();
@@ -223,7 +226,8 @@ public final class ClusteredServices {
         }
     }
 
-    private record ForwardingCertificationService(CaseCertificationService local, LeaderForwarder forwarder) implements CaseCertificationService {
+    private record ForwardingCertificationService(CaseCertificationService local, LeaderForwarder forwarder)
+            implements CaseCertificationService {
         @Override
         public Certification get(Actor actor, String caseNumber) {
             return local.get(actor, caseNumber);
@@ -267,8 +271,10 @@ public final class ClusteredServices {
         }
 
         @Override
-        public String request(Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds) {
-            return forwarder.execute(new EngineCommand.RequestErasure(actor, caseNumber, personId, legalBasis, overrideHolds));
+        public String request(
+                Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds) {
+            return forwarder.execute(
+                    new EngineCommand.RequestErasure(actor, caseNumber, personId, legalBasis, overrideHolds));
         }
 
         @Override

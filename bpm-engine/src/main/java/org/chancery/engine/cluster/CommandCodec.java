@@ -108,7 +108,8 @@ final class CommandCodec {
     @SuppressWarnings("unchecked") // safe: the sender wrote this type
     private static EngineException decodeError(JsonNode json) throws JsonProcessingException {
         String code = json.path("code").asText();
-        Map<String, Object> details = (Map<String, Object>) fromJsonValue(JSON.treeToValue(json.path("details"), Map.class));
+        Map<String, Object> details =
+                (Map<String, Object>) fromJsonValue(JSON.treeToValue(json.path("details"), Map.class));
         return switch (json.path("refused").asText()) {
             case "NoQuorum" -> new EngineException.NoQuorum(null);
             case "NotCurrent" -> new EngineException.NotCurrent(null);
@@ -162,7 +163,8 @@ final class CommandCodec {
                 map.forEach((name, item) -> encoded.put(String.valueOf(name), toJsonValue(item)));
                 yield encoded;
             }
-            case Collection<?> items -> items.stream().map(CommandCodec::toJsonValue).toList();
+            case Collection<?> items ->
+                items.stream().map(CommandCodec::toJsonValue).toList();
             case InvalidInput.Problem problem ->
                 Map.of("field", problem.field(), "code", problem.code(), "details", toJsonValue(problem.details()));
             case ModelRefused.Finding finding ->
@@ -186,7 +188,8 @@ final class CommandCodec {
                 map.forEach((name, item) -> decoded.put(String.valueOf(name), fromJsonValue(item)));
                 yield decoded;
             }
-            case List<?> items -> items.stream().map(CommandCodec::fromJsonValue).toList();
+            case List<?> items ->
+                items.stream().map(CommandCodec::fromJsonValue).toList();
             case null, default -> value;
         };
     }

@@ -10,11 +10,11 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
+import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.RowRestoration;
-import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.shard.ShardCoordinator;
 import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.SignedApproval;
@@ -57,7 +57,8 @@ sealed interface EngineCommand {
     }
 
     /** Starts a case. A retry with the same key returns the original case. */
-    record Start(Actor actor, String service, Map<String, Object> form, String idempotencyKey) implements EngineCommand {
+    record Start(Actor actor, String service, Map<String, Object> form, String idempotencyKey)
+            implements EngineCommand {
         @Override
         public String execute(EngineServices services) {
             return services.cases().start(actor, service, form, idempotencyKey);
@@ -121,7 +122,9 @@ sealed interface EngineCommand {
         }
     }
 
-    record ProposeDeviation(Actor actor, String caseNumber, CaseCertificationService.FindingRef deviation, String reason) implements EngineCommand {
+    record ProposeDeviation(
+            Actor actor, String caseNumber, CaseCertificationService.FindingRef deviation, String reason)
+            implements EngineCommand {
         @Override
         public String execute(EngineServices services) {
             services.certifications().propose(actor, caseNumber, deviation, reason);
@@ -129,7 +132,9 @@ sealed interface EngineCommand {
         }
     }
 
-    record ConfirmDeviation(Actor actor, String caseNumber, CaseCertificationService.FindingRef deviation, long proposal) implements EngineCommand {
+    record ConfirmDeviation(
+            Actor actor, String caseNumber, CaseCertificationService.FindingRef deviation, long proposal)
+            implements EngineCommand {
         @Override
         public String execute(EngineServices services) {
             services.certifications().confirm(actor, caseNumber, deviation, proposal);
@@ -138,7 +143,12 @@ sealed interface EngineCommand {
     }
 
     /** Requests an erasure, which is identified by the id of this command's record. */
-    record RequestErasure(Actor actor, String caseNumber, String personId, ErasureService.LegalBasis legalBasis, boolean overrideHolds)
+    record RequestErasure(
+            Actor actor,
+            String caseNumber,
+            String personId,
+            ErasureService.LegalBasis legalBasis,
+            boolean overrideHolds)
             implements EngineCommand {
         @Override
         public String execute(EngineServices services) {

@@ -1,16 +1,16 @@
 package org.chancery.engine.cluster;
 
 import java.util.Optional;
+import org.chancery.engine.BackOfficeServices;
+import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.CityServices;
-import org.chancery.engine.ErasureService;
-import org.chancery.engine.SideLedgerAdminService;
-import org.chancery.engine.ModelService;
 import org.chancery.engine.ClusterNodeService;
-import org.chancery.engine.CaseCertificationService;
+import org.chancery.engine.ErasureService;
+import org.chancery.engine.ModelService;
+import org.chancery.engine.SideLedgerAdminService;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.WorkbenchServices;
-import org.chancery.engine.BackOfficeServices;
 import org.chancery.engine.membership.MembershipApprovalService;
 import org.chancery.engine.shard.ShardCoordinator;
 

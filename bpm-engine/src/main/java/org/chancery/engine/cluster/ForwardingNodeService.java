@@ -4,15 +4,16 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ClusterNodeService;
+import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.membership.MembershipApprovalService;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.SignedApproval;
 
 /** Handles membership changes: this node signs its users' approvals, and the leader stores and decides them. */
-record ForwardingNodeService(MembershipApprovalService local, ClusterMessaging members, LeaderForwarder forwarder) implements ClusterNodeService {
+record ForwardingNodeService(MembershipApprovalService local, ClusterMessaging members, LeaderForwarder forwarder)
+        implements ClusterNodeService {
 
     @Override
     public Overview overview(Actor actor) {

@@ -11,9 +11,9 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.ledger.AppendResult;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.ClusterMessaging;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,7 +53,8 @@ final class IdempotentCommandExecutor {
             }
             String outcome = !firstAttempt && isRecorded(request)
                     ? request.command().previousResult(services, request.id())
-                    : CommandIdContext.runWith(request.id(), () -> request.command().execute(services));
+                    : CommandIdContext.runWith(
+                            request.id(), () -> request.command().execute(services));
             if (!sawCurrentState(request)) {
                 throw new EngineException.NotCurrent(null);
             }
@@ -88,12 +89,14 @@ final class IdempotentCommandExecutor {
         EngineException unknown = new EngineException.UnknownOutcome(request.id(), failure);
         try {
             return switch (failure) {
-                case EngineException.NotCurrent notCurrent -> notCurrent.isDatabaseUnavailable() || isRecorded(request) ? unknown : notCurrent;
+                case EngineException.NotCurrent notCurrent ->
+                    notCurrent.isDatabaseUnavailable() || isRecorded(request) ? unknown : notCurrent;
                 case EngineException.NoQuorum noQuorum -> isRecorded(request) ? unknown : noQuorum;
                 case EngineException.UnknownOutcome unknownOutcome -> unknownOutcome;
                 case EngineException.DiskFull full -> full;
                 case EngineException.Failed failed -> isLeader() && !isRecorded(request) ? failed : unknown;
-                case EngineException rejection -> sawCurrentState(request) ? rejection : new EngineException.NotCurrent(null);
+                case EngineException rejection ->
+                    sawCurrentState(request) ? rejection : new EngineException.NotCurrent(null);
                 default -> isLeader() && !isRecorded(request) ? failure : unknown;
             };
         } catch (RuntimeException stopped) {
@@ -119,7 +122,8 @@ final class IdempotentCommandExecutor {
      * leader.
      */
     private boolean sawCurrentState(CommandCodec.Request request) {
-        return isRecorded(request) || ledger.messaging().map(ClusterMessaging::confirmLeadership).orElse(true);
+        return isRecorded(request)
+                || ledger.messaging().map(ClusterMessaging::confirmLeadership).orElse(true);
     }
 
     /** Also checks the term, because the gate stays open briefly after the voter stops. */

@@ -6,8 +6,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.identity.RequestTraceContext;
-import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,7 +82,9 @@ final class LeaderForwarder {
                 }
                 outcomeUnknown = true;
                 boolean slow = members.leader().filter(e.target::equals).isPresent();
-                sleepOrThrow(slow ? started + MAX_EXECUTION_TIME.toNanos() : deadline, new EngineException.UnknownOutcome(id, e));
+                sleepOrThrow(
+                        slow ? started + MAX_EXECUTION_TIME.toNanos() : deadline,
+                        new EngineException.UnknownOutcome(id, e));
             } catch (EngineException.UnknownOutcome e) {
                 outcomeUnknown = true;
                 sleepOrThrow(deadline, new EngineException.UnknownOutcome(id, e));

@@ -9,10 +9,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.chancery.engine.hash.Sha256;
+import org.chancery.ledger.ClusterMembership;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.ConformanceCheckerFactory;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.ClusterMessaging;
-import org.chancery.ledger.ClusterMembership;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,11 +43,13 @@ public final class PeerModelSource implements ConformanceCheckerFactory.ModelSou
     }
 
     /** @param appliedSize the number of leaves applied to the state that the models are read from */
-    public static void serve(ClusterMessaging members, ConformanceCheckerFactory.ModelSource local, LongSupplier appliedSize) {
+    public static void serve(
+            ClusterMessaging members, ConformanceCheckerFactory.ModelSource local, LongSupplier appliedSize) {
         members.registerHandler(TOPIC, request -> {
             ByteBuffer buffer = ByteBuffer.wrap(request);
             boolean caughtUp = appliedSize.getAsLong() >= buffer.getLong();
-            return local.findByHash(StandardCharsets.UTF_8.decode(buffer).toString()).orElse(caughtUp ? new byte[0] : NOT_YET);
+            return local.findByHash(StandardCharsets.UTF_8.decode(buffer).toString())
+                    .orElse(caughtUp ? new byte[0] : NOT_YET);
         });
     }
 

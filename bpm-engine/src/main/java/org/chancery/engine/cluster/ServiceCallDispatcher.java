@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import org.chancery.engine.BackOfficeServices;
 import org.chancery.engine.Command;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.WorkbenchServices;
-import org.chancery.engine.BackOfficeServices;
 
 /**
  * Converts calls to the {@linkplain Command command methods} in {@link BackOfficeServices} and
@@ -37,17 +37,20 @@ final class ServiceCallDispatcher {
 
     /** Returns a proxy that serves reads locally and forwards commands to the leader. */
     static <T> T forwardingProxy(Class<T> service, T local, Function<EngineCommand, String> leader) {
-        return service.cast(Proxy.newProxyInstance(service.getClassLoader(), new Class<?>[] {service}, (proxy, method, args) -> {
-            if (method.isDefault() && !method.isAnnotationPresent(Command.class)) {
-                return InvocationHandler.invokeDefault(proxy, method, args); // so that the commands it calls are forwarded too
-            }
-            if (!method.isAnnotationPresent(Command.class)) {
-                return invoke(method, local, args);
-            }
-            List<JsonNode> arguments =
-                    Arrays.stream(args).<JsonNode>map(JSON::valueToTree).toList();
-            return leader.apply(new EngineCommand.ServiceCall(service.getSimpleName(), method.getName(), arguments));
-        }));
+        return service.cast(Proxy.newProxyInstance(
+                service.getClassLoader(), new Class<?>[] {service}, (proxy, method, args) -> {
+                    if (method.isDefault() && !method.isAnnotationPresent(Command.class)) {
+                        return InvocationHandler.invokeDefault(
+                                proxy, method, args); // so that the commands it calls are forwarded too
+                    }
+                    if (!method.isAnnotationPresent(Command.class)) {
+                        return invoke(method, local, args);
+                    }
+                    List<JsonNode> arguments =
+                            Arrays.stream(args).<JsonNode>map(JSON::valueToTree).toList();
+                    return leader.apply(
+                            new EngineCommand.ServiceCall(service.getSimpleName(), method.getName(), arguments));
+                }));
     }
 
     /**
@@ -70,7 +73,8 @@ final class ServiceCallDispatcher {
         Method method = Arrays.stream(service.getType().getMethods())
                 .filter(candidate -> candidate.isAnnotationPresent(Command.class))
                 .filter(candidate -> candidate.getName().equals(call.method()))
-                .filter(candidate -> candidate.getParameterCount() == call.arguments().size())
+                .filter(candidate ->
+                        candidate.getParameterCount() == call.arguments().size())
                 .findFirst()
                 .orElseThrow(ServiceCallDispatcher::unknownCommand);
         Type[] types = method.getGenericParameterTypes();
@@ -86,7 +90,9 @@ final class ServiceCallDispatcher {
     private static Object readArgument(JsonNode argument, Type type) {
         try {
             return JSON.treeToValue(argument, JSON.constructType(type));
-        } catch (JsonProcessingException e) { // omit the cause: its message quotes the argument, which may be personal data
+        } catch (
+                JsonProcessingException
+                        e) { // omit the cause: its message quotes the argument, which may be personal data
             throw new IllegalArgumentException("a forwarded argument is not a valid " + type.getTypeName());
         }
     }

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import org.chancery.engine.IntegrityService.PeerComparison;
 import org.chancery.engine.StateHash;
-import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +51,8 @@ public final class StateHashExchange {
      * @param localStates hashes of this node's recent states, newest last
      * @param interval minimum time between two requests to the leader
      */
-    public StateHashExchange(ClusterMessaging members, Supplier<List<StateHash>> localStates, InstantSource clock, Duration interval) {
+    public StateHashExchange(
+            ClusterMessaging members, Supplier<List<StateHash>> localStates, InstantSource clock, Duration interval) {
         this.members = members;
         this.localStates = localStates;
         this.clock = clock;
@@ -98,7 +99,8 @@ public final class StateHashExchange {
             return List.of();
         }
         long size = local.get().size();
-        List<String> tables = local.get().differingTables(findBySize(size, other).orElseThrow());
+        List<String> tables =
+                local.get().differingTables(findBySize(size, other).orElseThrow());
         PeerComparison before = results.put(other.node(), new PeerComparison(size, clock.instant(), tables));
         if (!tables.isEmpty() && (before == null || before.isConsistent())) {
             LOG.error(

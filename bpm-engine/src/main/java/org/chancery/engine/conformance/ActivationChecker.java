@@ -28,7 +28,12 @@ final class ActivationChecker {
     private final MultiInstanceChecker instances;
     private final FindingCollector findings;
 
-    ActivationChecker(ReplayedCaseState state, RecordCheckState recordState, EventTimingChecker timers, MultiInstanceChecker instances, FindingCollector findings) {
+    ActivationChecker(
+            ReplayedCaseState state,
+            RecordCheckState recordState,
+            EventTimingChecker timers,
+            MultiInstanceChecker instances,
+            FindingCollector findings) {
         this.state = state;
         this.recordState = recordState;
         this.timers = timers;
@@ -72,13 +77,15 @@ final class ActivationChecker {
         }
         if (!node.event().interrupting()) {
             Optional<ReplayedActivity> hostActivity = scope.openInstances(host).stream()
-                    .min(Comparator.comparingInt(activity ->
-                            activity.occurrences.getOrDefault(node.id(), EventOccurrences.NEVER).count()))
+                    .min(Comparator.comparingInt(activity -> activity.occurrences
+                            .getOrDefault(node.id(), EventOccurrences.NEVER)
+                            .count()))
                     .or(() -> recordState.ended.stream()
                             .filter(ended ->
                                     ended.scope == scope && ended.node.id().equals(host))
                             .findFirst());
-            return hostActivity.filter(activity -> tryOccur(step, node, node, activity.since, scope, activity.occurrences))
+            return hostActivity
+                    .filter(activity -> tryOccur(step, node, node, activity.since, scope, activity.occurrences))
                     .map(activity -> new Cause("", activity.since));
         }
         Optional<ReplayedActivity> stopped = recordState.lastCancelled(scope, host);
@@ -101,8 +108,18 @@ final class ActivationChecker {
     }
 
     /** Counts an occurrence of a non-interrupting event, checks its timing and returns whether it is allowed. */
-    private boolean tryOccur(RecordStep step, ProcessNode node, ProcessNode event, Instant since, ReplayScope scope, Map<String, EventOccurrences> occurrences) {
-        int occurrence = occurrences.merge(node.id(), EventOccurrences.NEVER.increment(step.timerStart()), (before, now) -> before.increment(now.last()))
+    private boolean tryOccur(
+            RecordStep step,
+            ProcessNode node,
+            ProcessNode event,
+            Instant since,
+            ReplayScope scope,
+            Map<String, EventOccurrences> occurrences) {
+        int occurrence = occurrences
+                .merge(
+                        node.id(),
+                        EventOccurrences.NEVER.increment(step.timerStart()),
+                        (before, now) -> before.increment(now.last()))
                 .count();
         boolean allowed = timers.canOccur(event, scope, occurrence);
         if (allowed) {
@@ -140,12 +157,15 @@ final class ActivationChecker {
         Optional<ReplayScope.AwaitedEvent> before = scope.consumeAwaited(event);
         before.ifPresent(found -> found.violations()
                 .forEvent(event)
-                .ifPresentOrElse(violation -> findings.add(violation.withStep(step)), () -> recordOccurrence(event, found, scope)));
+                .ifPresentOrElse(
+                        violation -> findings.add(violation.withStep(step)),
+                        () -> recordOccurrence(event, found, scope)));
         return before;
     }
 
     private void recordOccurrence(ProcessNode event, ReplayScope.AwaitedEvent before, ReplayScope scope) {
-        ProcessNode timer = event.is(Kind.EVENT_SUBPROCESS) ? scope.model.startEvent(event).orElse(event) : event;
+        ProcessNode timer =
+                event.is(Kind.EVENT_SUBPROCESS) ? scope.model.startEvent(event).orElse(event) : event;
         timers.recordOccurrence(timer, before.since(), scope, 1);
     }
 
@@ -199,7 +219,9 @@ final class ActivationChecker {
                 .toList();
         Optional<ReplayScope.Token> token = waiting.stream()
                 .filter(found -> scope.openInstances(node.id()).stream().noneMatch(open -> open.via.equals(found.flow))
-                        && !scope.joinArrivals.getOrDefault(node.id(), List.of()).contains(found.flow))
+                        && !scope.joinArrivals
+                                .getOrDefault(node.id(), List.of())
+                                .contains(found.flow))
                 .findFirst()
                 .or(() -> waiting.stream().findFirst());
         token.ifPresent(scope.tokens::remove);

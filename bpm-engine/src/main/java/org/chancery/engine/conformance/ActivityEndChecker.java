@@ -16,7 +16,13 @@ final class ActivityEndChecker {
     private final MultiInstanceChecker instances;
     private final FindingCollector findings;
 
-    ActivityEndChecker(ReplayedCaseState state, RecordCheckState recordState, EventTimingChecker timers, TaskAuthorizationChecker assignments, MultiInstanceChecker instances, FindingCollector findings) {
+    ActivityEndChecker(
+            ReplayedCaseState state,
+            RecordCheckState recordState,
+            EventTimingChecker timers,
+            TaskAuthorizationChecker assignments,
+            MultiInstanceChecker instances,
+            FindingCollector findings) {
         this.state = state;
         this.recordState = recordState;
         this.timers = timers;
@@ -39,9 +45,12 @@ final class ActivityEndChecker {
         if (activity.multiInstanceBody) {
             instances.checkEnd(step, activity);
         } else {
-            activity.childScope.filter(inside -> !inside.isEmpty()).ifPresent(inside -> reportUnfinished(step, node, inside));
-            activity.childScope.ifPresent(inside ->
-                    scope.model.compensationSubprocess(node).ifPresent(event -> ReplayScope.adjustCount(inside.compensable, event.id(), 1)));
+            activity.childScope
+                    .filter(inside -> !inside.isEmpty())
+                    .ifPresent(inside -> reportUnfinished(step, node, inside));
+            activity.childScope.ifPresent(inside -> scope.model
+                    .compensationSubprocess(node)
+                    .ifPresent(event -> ReplayScope.adjustCount(inside.compensable, event.id(), 1)));
             checkByKind(step, activity);
         }
         // each instance of a multi-instance activity is compensated separately
@@ -83,7 +92,8 @@ final class ActivityEndChecker {
     private void checkTermination(RecordStep step, ReplayedActivity activity) {
         ReplayScope scope = activity.scope;
         recordState.allowCancellation(scope);
-        List<ReplayedActivity> others = scope.activities.stream().filter(open -> open != activity).toList();
+        List<ReplayedActivity> others =
+                scope.activities.stream().filter(open -> open != activity).toList();
         if (!others.isEmpty()) {
             findings.addDeviation(
                     step,
@@ -99,10 +109,10 @@ final class ActivityEndChecker {
     private void checkCompensation(RecordStep step, ReplayScope scope, ProcessNode node) {
         recordState.compensated = true;
         String only = node.event().detail();
-        ReplayScope target =
-                scope.node.is(ProcessNode.Kind.EVENT_SUBPROCESS) && scope.parent().isPresent()
-                        ? scope.parent().get()
-                        : scope;
+        ReplayScope target = scope.node.is(ProcessNode.Kind.EVENT_SUBPROCESS)
+                        && scope.parent().isPresent()
+                ? scope.parent().get()
+                : scope;
         Set<String> remaining = new TreeSet<>(target.compensable.keySet());
         remaining.removeIf(done -> !only.isEmpty() && !only.equals(done));
         remaining.addAll(state.uncompensated(target, only));

@@ -24,9 +24,11 @@ final class AnchorChecker {
 
     Optional<CheckerFinding> apply(RecordStep step) {
         Optional<SideLedgerAnchor> anchor = SideLedgerAnchor.parse(step.members());
-        boolean follows = anchor.filter(current -> current.isConsistentWith(Optional.ofNullable(latest.get(current.log()))))
+        boolean follows = anchor.filter(
+                        current -> current.isConsistentWith(Optional.ofNullable(latest.get(current.log()))))
                 .isPresent();
-        anchor.ifPresent(current -> latest.put(current.log(), new SideLedgerAnchor(current.log(), current.head(), List.of())));
+        anchor.ifPresent(
+                current -> latest.put(current.log(), new SideLedgerAnchor(current.log(), current.head(), List.of())));
         return follows
                 ? Optional.empty()
                 : Optional.of(new CheckerFinding(

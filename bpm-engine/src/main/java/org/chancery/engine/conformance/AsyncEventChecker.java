@@ -74,7 +74,8 @@ final class AsyncEventChecker {
                                 .flatMap(start -> timers.findViolation(step, start, scope.since, scope)));
     }
 
-    private static Violations collect(List<ProcessNode> events, Function<ProcessNode, Optional<CheckerFinding>> violation) {
+    private static Violations collect(
+            List<ProcessNode> events, Function<ProcessNode, Optional<CheckerFinding>> violation) {
         return new Violations(events.stream().collect(Collectors.toMap(ProcessNode::id, violation)));
     }
 }

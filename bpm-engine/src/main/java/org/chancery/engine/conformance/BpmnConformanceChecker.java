@@ -8,11 +8,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.ledger.CaseStatement;
-import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.CheckerStateStore;
+import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 
 /**
  * Adapts {@link LedgerConformance} for witnesses, formatting each entry's findings as text. Other threads may query a
@@ -80,7 +80,9 @@ public final class BpmnConformanceChecker implements ConformanceChecker {
 
     @Override
     public synchronized List<ConformanceFinding> check(long leaf, byte[] record) {
-        return conformance.read(leaf, record).stream().flatMap(this::toLedgerFindings).toList();
+        return conformance.read(leaf, record).stream()
+                .flatMap(this::toLedgerFindings)
+                .toList();
     }
 
     private Stream<ConformanceFinding> toLedgerFindings(CheckerFinding finding) {
@@ -90,7 +92,8 @@ public final class BpmnConformanceChecker implements ConformanceChecker {
                         finding.caseName(), finding.leaf(), finding.element(), formatter.format(finding)));
             case RECORDED -> toRecordedFindings(finding);
             case PROPOSED -> Stream.of();
-            case NOT_JUDGED, OMISSION -> Stream.of(new ConformanceFinding.Unchecked(finding.leaf(), formatter.format(finding)));
+            case NOT_JUDGED, OMISSION ->
+                Stream.of(new ConformanceFinding.Unchecked(finding.leaf(), formatter.format(finding)));
         };
     }
 
@@ -112,8 +115,7 @@ public final class BpmnConformanceChecker implements ConformanceChecker {
                 .map(result ->
                         new CaseCertificate(origin, head.size(), head.root().base64(), result))
                 .map(certificate -> new CaseStatement(
-                        certificate.result().caseName(),
-                        new String(certificate.statement(), StandardCharsets.UTF_8)))
+                        certificate.result().caseName(), new String(certificate.statement(), StandardCharsets.UTF_8)))
                 .toList();
     }
 

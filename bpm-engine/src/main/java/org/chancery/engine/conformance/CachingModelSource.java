@@ -34,8 +34,8 @@ final class CachingModelSource implements ModelFileSource {
     }
 
     private Optional<byte[]> fetchAndCache(String sha256) {
-        Optional<byte[]> text =
-                delegate.findByHash(sha256).filter(found -> VerifiedModelCache.hash(found).equals(sha256));
+        Optional<byte[]> text = delegate.findByHash(sha256)
+                .filter(found -> VerifiedModelCache.hash(found).equals(sha256));
         text.ifPresent(found -> cache(sha256, found));
         return text;
     }

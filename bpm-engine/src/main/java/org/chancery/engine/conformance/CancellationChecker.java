@@ -13,7 +13,11 @@ final class CancellationChecker {
     private final FindingCollector findings;
     private final AsyncEventChecker events;
 
-    CancellationChecker(ReplayedCaseState state, RecordCheckState recordState, EventTimingChecker timers, FindingCollector findings) {
+    CancellationChecker(
+            ReplayedCaseState state,
+            RecordCheckState recordState,
+            EventTimingChecker timers,
+            FindingCollector findings) {
         this.state = state;
         this.recordState = recordState;
         this.findings = findings;
@@ -32,7 +36,8 @@ final class CancellationChecker {
             cancelProcess(step, process.get());
             return;
         }
-        Optional<ReplayedActivity> activity = state.activity(step.instance()).or(() -> Optional.ofNullable(recordState.removed.get(step.instance())));
+        Optional<ReplayedActivity> activity =
+                state.activity(step.instance()).or(() -> Optional.ofNullable(recordState.removed.get(step.instance())));
         if (activity.isEmpty() && step.instance().isEmpty() && wasWaitingToken(step)) {
             return;
         }
@@ -51,12 +56,16 @@ final class CancellationChecker {
 
     private boolean wasWaitingToken(RecordStep step) {
         return recordState.interventions.stream()
-                .anyMatch(intervention -> intervention instanceof ReplayedModification modification && modification.consumeCancelledToken(step.node()));
+                .anyMatch(intervention -> intervention instanceof ReplayedModification modification
+                        && modification.consumeCancelledToken(step.node()));
     }
 
     private void register(RecordStep step, ReplayedActivity activity) {
-        recordState.cancelled.add(
-                new RecordCheckState.Cancellation(activity, step, events.checkBoundaryEvents(step, activity), events.checkEventSubprocesses(step, activity.scope)));
+        recordState.cancelled.add(new RecordCheckState.Cancellation(
+                activity,
+                step,
+                events.checkBoundaryEvents(step, activity),
+                events.checkEventSubprocesses(step, activity.scope)));
     }
 
     /** The engine records a self-compensating subprocess as a cancellation with a new tag. */
@@ -71,7 +80,8 @@ final class CancellationChecker {
     }
 
     private void cancelProcess(RecordStep step, ReplayScope scope) {
-        boolean emptied = scope.isEmpty() && recordState.interventions.stream().anyMatch(ReplayedModification.class::isInstance);
+        boolean emptied =
+                scope.isEmpty() && recordState.interventions.stream().anyMatch(ReplayedModification.class::isInstance);
         recordState.allowCancellation(scope);
         List.copyOf(scope.activities).forEach(this::markRemoved);
         state.close(scope);

@@ -147,7 +147,8 @@ final class CaseReplayer {
                     endActivity(step, activity);
                 });
             case "completed" -> onCompleted(step);
-            case "cancelled" -> new CancellationChecker(state, recordState, timers, findings).check(step, this::startActivity);
+            case "cancelled" ->
+                new CancellationChecker(state, recordState, timers, findings).check(step, this::startActivity);
             case "taken" -> new OutgoingFlowTracker(state, recordState, feel, findings).onFlowTaken(step);
             case "claimed", "assigned", "released" ->
                 state.activity(step.instance())
@@ -157,7 +158,8 @@ final class CaseReplayer {
             case "variable" -> applyVariables(step);
             case "decision" ->
                 scopeOf(step)
-                        .ifPresent(scope -> new DecisionChecker(models, deployments, feel, recordState, findings).check(step, scope));
+                        .ifPresent(scope -> new DecisionChecker(models, deployments, feel, recordState, findings)
+                                .check(step, scope));
             case "modified", "migrated", "moved" -> {
                 if (!new InterventionChecker(state, recordState, models, findings).check(step)) {
                     stopCheckingFrom(step.leaf());
@@ -184,7 +186,8 @@ final class CaseReplayer {
             }
         }
         last.filter(step -> findings.hasDeviationAt(step.leaf()))
-                .ifPresent(step -> step.actor().ifPresent(actor -> state.deviatingActors.put(step.leaf(), actor.key())));
+                .ifPresent(
+                        step -> step.actor().ifPresent(actor -> state.deviatingActors.put(step.leaf(), actor.key())));
         recordState = new RecordCheckState();
         last = Optional.empty();
     }
@@ -197,12 +200,14 @@ final class CaseReplayer {
         if (state.root().isEmpty()) {
             return startCase(step);
         }
-        Optional<ReplayedActivity> caller = state.activity(step.scope()).filter(activity -> activity.node.is(Kind.CALL) && !activity.multiInstanceBody);
+        Optional<ReplayedActivity> caller = state.activity(step.scope())
+                .filter(activity -> activity.node.is(Kind.CALL) && !activity.multiInstanceBody);
         if (caller.isPresent()) {
             startCalledProcess(step, caller.get());
             return Optional.empty();
         }
-        Optional<ReplayScope> scope = state.scope(step.scope()).or(() -> state.reopenForHandler(step.scope(), step.element()));
+        Optional<ReplayScope> scope =
+                state.scope(step.scope()).or(() -> state.reopenForHandler(step.scope(), step.element()));
         if (scope.isEmpty()) {
             findings.addDeviation(step, step.element(), "scope-closed", Map.of());
             return Optional.empty();
@@ -230,8 +235,9 @@ final class CaseReplayer {
                     "model-superseded",
                     Map.of("process", ref.key(), "version", String.valueOf(ref.version())));
         }
-        state.applicant =
-                model.get().exOfficio() ? "" : step.actor().map(RecordStep.StepActor::key).orElse("");
+        state.applicant = model.get().exOfficio()
+                ? ""
+                : step.actor().map(RecordStep.StepActor::key).orElse("");
         ReplayScope scope = state.start(model.get(), ref, "", Optional.empty(), step.timerStart());
         if (step.element().equals(ref.key())) {
             return Optional.empty();
@@ -257,7 +263,9 @@ final class CaseReplayer {
     private void startCalledProcess(RecordStep step, ReplayedActivity caller) {
         String expected = caller.node.calledElement();
         boolean dynamic = expected.contains("{");
-        if (!dynamic && !expected.equals(step.element()) || caller.childScope.isPresent() || caller.calledProcessEnded) {
+        if (!dynamic && !expected.equals(step.element())
+                || caller.childScope.isPresent()
+                || caller.calledProcessEnded) {
             findings.addDeviation(
                     step, caller.node.id(), "other-process", Map.of("told", step.element(), "expected", expected));
         }
@@ -292,7 +300,8 @@ final class CaseReplayer {
             stopCheckingFrom(step.leaf());
             return Optional.empty();
         }
-        ActivationChecker.Cause cause = new ActivationChecker(state, recordState, timers, instances(), findings).consumeCause(step, scope, node.get());
+        ActivationChecker.Cause cause = new ActivationChecker(state, recordState, timers, instances(), findings)
+                .consumeCause(step, scope, node.get());
         String tag = step.instance().isEmpty() ? "passed " + step.leaf() + " " + step.number() : step.instance();
         ReplayedActivity activity = new ReplayedActivity(tag, node.get(), scope, body, cause.via(), cause.since());
         activity.awaitingChild = cause.enclosing();
@@ -336,8 +345,8 @@ final class CaseReplayer {
             findings.addDeviation(step, step.element(), "after-end", Map.of());
             return;
         }
-        Optional<ReplayedActivity> open =
-                state.activity(step.instance()).filter(activity -> activity.node.id().equals(step.node()));
+        Optional<ReplayedActivity> open = state.activity(step.instance())
+                .filter(activity -> activity.node.id().equals(step.node()));
         if (open.isEmpty()) {
             findings.addDeviation(step, step.element(), "not-begun", Map.of());
             startActivity(step).ifPresent(activity -> {
@@ -376,8 +385,8 @@ final class CaseReplayer {
             recordState.assigned.computeIfAbsent(name, n -> new ArrayList<>()).add(value);
         });
         scope.filter(found -> found.multiInstanceBody && step.facts().containsKey(MultiInstanceChecker.COUNT))
-                .ifPresent(body ->
-                        instances().computeExpectedCount(body, body.node.multiInstance().orElseThrow()));
+                .ifPresent(body -> instances()
+                        .computeExpectedCount(body, body.node.multiInstance().orElseThrow()));
     }
 
     private Optional<ReplayScope> scopeOf(RecordStep step) {

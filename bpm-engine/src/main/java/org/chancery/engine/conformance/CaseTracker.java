@@ -58,7 +58,13 @@ final class CaseTracker {
                         step,
                         step.element(),
                         "model-not-deployed",
-                        Map.of("process", recorded.key(), "version", String.valueOf(recorded.version()), "model", recorded.hash()));
+                        Map.of(
+                                "process",
+                                recorded.key(),
+                                "version",
+                                String.valueOf(recorded.version()),
+                                "model",
+                                recorded.hash()));
         deployments.assumeDeployed(recorded, step);
     }
 

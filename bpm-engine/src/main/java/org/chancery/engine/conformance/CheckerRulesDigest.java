@@ -26,7 +26,8 @@ import org.operaton.bpm.model.bpmn.Bpmn;
  */
 final class CheckerRulesDigest {
 
-    private static final String PACKAGE = CheckerRulesDigest.class.getPackageName().replace('.', '/') + "/";
+    private static final String PACKAGE =
+            CheckerRulesDigest.class.getPackageName().replace('.', '/') + "/";
 
     private static final Optional<String> DIGEST = compute();
 

@@ -21,7 +21,12 @@ final class DecisionChecker {
     private final RecordCheckState recordState;
     private final FindingCollector findings;
 
-    DecisionChecker(VerifiedModelCache models, DeploymentTracker deployments, FeelEvaluator feel, RecordCheckState recordState, FindingCollector findings) {
+    DecisionChecker(
+            VerifiedModelCache models,
+            DeploymentTracker deployments,
+            FeelEvaluator feel,
+            RecordCheckState recordState,
+            FindingCollector findings) {
         this.models = models;
         this.deployments = deployments;
         this.feel = feel;
@@ -111,7 +116,8 @@ final class DecisionChecker {
                 .node(step.element())
                 .filter(node -> node.decisionCall().decision().equals(decision.key()))
                 .map(ProcessNode::binding);
-        Optional<Boolean> bound = binding.flatMap(declared -> deployments.matchesDecisionBinding(declared, scope.ref, decision, step));
+        Optional<Boolean> bound =
+                binding.flatMap(declared -> deployments.matchesDecisionBinding(declared, scope.ref, decision, step));
         if (binding.isPresent() && bound.isEmpty()) {
             findings.addUnchecked(
                     step, step.element(), "binding", Set.of(binding.get().toString()));
@@ -179,7 +185,8 @@ final class DecisionChecker {
     }
 
     /** Checks each recorded input against the value computed from earlier facts. */
-    private Map<String, ExpressionResult> checkInputs(RecordStep step, DmnDecision decision, Map<String, Object> recorded, EvaluationFacts facts) {
+    private Map<String, ExpressionResult> checkInputs(
+            RecordStep step, DmnDecision decision, Map<String, Object> recorded, EvaluationFacts facts) {
         Map<String, ExpressionResult> inputs = new HashMap<>();
         for (DmnDecision.Input input : decision.inputs()) {
             String name = decision.recordedName(input);
@@ -196,14 +203,22 @@ final class DecisionChecker {
                         step,
                         step.element(),
                         "input-differs",
-                        Map.of("input", name, "told", RecordedValues.format(value), "expected", RecordedValues.format(computed.value())));
+                        Map.of(
+                                "input",
+                                name,
+                                "told",
+                                RecordedValues.format(value),
+                                "expected",
+                                RecordedValues.format(computed.value())));
             }
             // a recorded input that cannot be verified is treated as unknown
             inputs.put(
                     input.id(),
                     !computed.known()
                             ? computed
-                            : input.type().startsWith("date") ? ExpressionResult.unknown("date") : ExpressionResult.of(value));
+                            : input.type().startsWith("date")
+                                    ? ExpressionResult.unknown("date")
+                                    : ExpressionResult.of(value));
         }
         return inputs;
     }
@@ -225,23 +240,36 @@ final class DecisionChecker {
     }
 
     /** With uncertain rules, only a recorded rule that cannot match, or a missing one that must, is provably wrong. */
-    private static boolean isImpossible(DmnDecision decision, Outcome outcome, Set<String> recorded, Set<String> certain) {
+    private static boolean isImpossible(
+            DmnDecision decision, Outcome outcome, Set<String> recorded, Set<String> certain) {
         Set<String> possible = new HashSet<>(certain);
         possible.addAll(outcome.uncertain());
-        return !possible.containsAll(recorded) || !decision.hitPolicy().equals("FIRST") && !recorded.containsAll(certain);
+        return !possible.containsAll(recorded)
+                || !decision.hitPolicy().equals("FIRST") && !recorded.containsAll(certain);
     }
 
     private void checkOutputs(
-            RecordStep step, Outcome outcome, Map<String, ExpressionResult> results, Map<String, Object> recorded, boolean byRow) {
+            RecordStep step,
+            Outcome outcome,
+            Map<String, ExpressionResult> results,
+            Map<String, Object> recorded,
+            boolean byRow) {
         recorded.forEach((name, value) -> {
-            ExpressionResult expected =
-                    byRow && outcome.isKnown() ? outputsPerRule(outcome, name) : results.getOrDefault(name, ExpressionResult.of(null));
+            ExpressionResult expected = byRow && outcome.isKnown()
+                    ? outputsPerRule(outcome, name)
+                    : results.getOrDefault(name, ExpressionResult.of(null));
             if (expected.known() && !RecordedValues.areEqual(expected.value(), value)) {
                 findings.addDeviation(
                         step,
                         step.element(),
                         "output-differs",
-                        Map.of("output", name, "told", RecordedValues.format(value), "expected", RecordedValues.format(expected.value())));
+                        Map.of(
+                                "output",
+                                name,
+                                "told",
+                                RecordedValues.format(value),
+                                "expected",
+                                RecordedValues.format(expected.value())));
             } else if (!expected.known() && outcome.isKnown()) {
                 findings.addUnchecked(step, step.element(), expected);
             }
@@ -264,8 +292,13 @@ final class DecisionChecker {
     }
 
     private void remember(
-            RecordStep step, ModelRef decision, Map<String, ExpressionResult> results, Map<String, ExpressionResult> exported, boolean multiValued) {
-        recordState.decisions
+            RecordStep step,
+            ModelRef decision,
+            Map<String, ExpressionResult> results,
+            Map<String, ExpressionResult> exported,
+            boolean multiValued) {
+        recordState
+                .decisions
                 .computeIfAbsent(step.element(), element -> new ArrayList<>())
                 .add(new RecordCheckState.DecisionStep(step, decision, results, exported, multiValued));
     }

@@ -32,7 +32,8 @@ final class DecisionResultChecker {
             int number = used.merge(activity.node.id(), 1, Integer::sum) - 1;
             RecordStep step = recordState.ruleTaskSteps.get(activity);
             if (number >= decided.size()) {
-                findings.addDeviation(step, activity.node.id(), "decision-missing", Map.of("decision", call.decision()));
+                findings.addDeviation(
+                        step, activity.node.id(), "decision-missing", Map.of("decision", call.decision()));
             } else {
                 checkResults(step, activity, call, decided.get(number));
             }
@@ -40,7 +41,8 @@ final class DecisionResultChecker {
     }
 
     /** Checks that public variables derived from the result have the decision's value in the same record. */
-    private void checkResults(RecordStep step, ReplayedActivity activity, ProcessNode.DecisionCall call, DecisionStep decided) {
+    private void checkResults(
+            RecordStep step, ReplayedActivity activity, ProcessNode.DecisionCall call, DecisionStep decided) {
         if (!call.result().isEmpty() && decided.outputs().size() == 1) {
             checkFact(
                     step,
@@ -62,7 +64,11 @@ final class DecisionResultChecker {
         boolean known = decided.outputs().values().stream().allMatch(ExpressionResult::known);
         call.outputs().forEach((name, expression) -> {
             if (known && expression.isFeel()) {
-                checkFact(step, activity, name, feel.evaluate(expression, EvaluationFacts.of(values, activity.scope.model.publicFacts())));
+                checkFact(
+                        step,
+                        activity,
+                        name,
+                        feel.evaluate(expression, EvaluationFacts.of(values, activity.scope.model.publicFacts())));
             }
         });
     }

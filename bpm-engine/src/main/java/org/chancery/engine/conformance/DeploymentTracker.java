@@ -22,7 +22,9 @@ final class DeploymentTracker {
 
         boolean isSettled(RecordStep step, PostdatedDeploymentTracker postdated) {
             return isBefore(step)
-                    && Duration.between(postdated.effectiveTime(leaf, at, step), step.timerStart()).compareTo(GRACE_PERIOD) > 0;
+                    && Duration.between(postdated.effectiveTime(leaf, at, step), step.timerStart())
+                                    .compareTo(GRACE_PERIOD)
+                            > 0;
         }
     }
 
@@ -83,8 +85,11 @@ final class DeploymentTracker {
 
     /** Registers a deployment step. */
     void recordDeployment(RecordStep step) {
-        postdated.recordDeployment(step.leaf(), step.recorded()); // use the record's time, since each step may claim a different one
-        step.model().filter(model -> !model.key().isEmpty()).ifPresent(model -> processes.register(model, positionOf(step)));
+        postdated.recordDeployment(
+                step.leaf(), step.recorded()); // use the record's time, since each step may claim a different one
+        step.model()
+                .filter(model -> !model.key().isEmpty())
+                .ifPresent(model -> processes.register(model, positionOf(step)));
         String decision = step.text("decision");
         step.model()
                 .filter(model -> !decision.isEmpty())
@@ -111,23 +116,27 @@ final class DeploymentTracker {
     }
 
     /** Returns whether the caller's binding resolves to this decision; empty if that cannot be determined. */
-    Optional<Boolean> matchesDecisionBinding(ProcessNode.Binding binding, ModelRef caller, ModelRef decision, RecordStep step) {
+    Optional<Boolean> matchesDecisionBinding(
+            ProcessNode.Binding binding, ModelRef caller, ModelRef decision, RecordStep step) {
         return matchesBinding(decisions, binding, caller, decision, step);
     }
 
     /** Returns whether a call activity's binding resolves to this model; empty if that cannot be determined. */
-    Optional<Boolean> matchesCallBinding(ProcessNode.Binding binding, ModelRef caller, ModelRef called, RecordStep step) {
+    Optional<Boolean> matchesCallBinding(
+            ProcessNode.Binding binding, ModelRef caller, ModelRef called, RecordStep step) {
         return processes.isKnown(called, step)
                 ? matchesBinding(processes, binding, caller, called, step)
                 : Optional.of(true); // an undeployed model is reported where it starts
     }
 
     /** Checks a binding. The default is the latest version; tags and computed versions cannot be checked. */
-    private Optional<Boolean> matchesBinding(Versions all, ProcessNode.Binding binding, ModelRef caller, ModelRef actual, RecordStep step) {
+    private Optional<Boolean> matchesBinding(
+            Versions all, ProcessNode.Binding binding, ModelRef caller, ModelRef actual, RecordStep step) {
         return switch (binding.kind()) {
             case "deployment" -> {
                 Optional<Long> callerLeaf = processes.find(caller).map(Position::leaf);
-                yield Optional.of(callerLeaf.isEmpty() || callerLeaf.equals(all.find(actual).map(Position::leaf)));
+                yield Optional.of(callerLeaf.isEmpty()
+                        || callerLeaf.equals(all.find(actual).map(Position::leaf)));
             }
             case "version" ->
                 binding.version().matches("\\d{1,9}")

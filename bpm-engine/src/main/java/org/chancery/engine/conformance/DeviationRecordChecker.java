@@ -42,13 +42,30 @@ final class DeviationRecordChecker {
         Optional<String> violation = findViolation(step);
         if (violation.filter(code -> isUncheckable(code, step)).isPresent()) {
             findings.add(
-                    CheckerFinding.Kind.NOT_JUDGED, step.leaf(), step.number(), step.element(), "record-unseen", referenceDetails(step));
+                    CheckerFinding.Kind.NOT_JUDGED,
+                    step.leaf(),
+                    step.number(),
+                    step.element(),
+                    "record-unseen",
+                    referenceDetails(step));
         } else if (violation.isPresent()) {
             findings.addDeviation(step, step.element(), violation.get(), referenceDetails(step));
         } else if (step.type().equals(PROPOSED)) {
-            findings.add(CheckerFinding.Kind.PROPOSED, step.leaf(), step.number(), step.element(), PROPOSED, proposalDetails(step));
+            findings.add(
+                    CheckerFinding.Kind.PROPOSED,
+                    step.leaf(),
+                    step.number(),
+                    step.element(),
+                    PROPOSED,
+                    proposalDetails(step));
         } else {
-            findings.add(CheckerFinding.Kind.RECORDED, step.leaf(), step.number(), step.element(), RECORDED, confirmationDetails(step));
+            findings.add(
+                    CheckerFinding.Kind.RECORDED,
+                    step.leaf(),
+                    step.number(),
+                    step.element(),
+                    RECORDED,
+                    confirmationDetails(step));
         }
     }
 
@@ -62,7 +79,8 @@ final class DeviationRecordChecker {
             case "record-unproposed" ->
                 entry(step, "proposal")
                         .filter(proposal -> findings.all().stream()
-                                .anyMatch(found -> found.kind() == CheckerFinding.Kind.NOT_JUDGED && found.leaf() == proposal))
+                                .anyMatch(found ->
+                                        found.kind() == CheckerFinding.Kind.NOT_JUDGED && found.leaf() == proposal))
                         .isPresent();
             default -> false;
         };

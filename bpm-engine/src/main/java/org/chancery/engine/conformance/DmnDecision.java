@@ -49,7 +49,9 @@ public record DmnDecision(
                 .getDocument()
                 .getRootElement();
         Map<String, DmnDecision> decisions = new HashMap<>();
-        ModelDom.children(root, "decision").map(DmnDecision::parseDecision).forEach(found -> decisions.put(found.id(), found));
+        ModelDom.children(root, "decision")
+                .map(DmnDecision::parseDecision)
+                .forEach(found -> decisions.put(found.id(), found));
         return decisions;
     }
 
@@ -76,7 +78,8 @@ public record DmnDecision(
         }
         return ModelDom.child(decision, "decisionTable")
                 .map(table -> parseTable(id, required, table))
-                .orElseGet(() -> new DmnDecision(id, required, "", "", List.of(), List.of(), List.of(), Optional.empty()));
+                .orElseGet(
+                        () -> new DmnDecision(id, required, "", "", List.of(), List.of(), List.of(), Optional.empty()));
     }
 
     private static DmnDecision parseTable(String id, Set<String> required, DomElement table) {
@@ -100,19 +103,26 @@ public record DmnDecision(
                 ModelDom.attribute(input, "id"),
                 ModelDom.attribute(input, "label"),
                 inputExpression.map(DmnDecision::parseExpression).orElseGet(() -> new ModelExpression("", "feel")),
-                inputExpression.map(expression -> ModelDom.attribute(expression, "typeRef")).orElse(""));
+                inputExpression
+                        .map(expression -> ModelDom.attribute(expression, "typeRef"))
+                        .orElse(""));
     }
 
     private static Row parseRow(DomElement rule) {
         return new Row(
                 ModelDom.attribute(rule, "id"),
-                ModelDom.children(rule, "inputEntry").map(DmnDecision::parseExpression).toList(),
-                ModelDom.children(rule, "outputEntry").map(DmnDecision::parseExpression).toList());
+                ModelDom.children(rule, "inputEntry")
+                        .map(DmnDecision::parseExpression)
+                        .toList(),
+                ModelDom.children(rule, "outputEntry")
+                        .map(DmnDecision::parseExpression)
+                        .toList());
     }
 
     /** Parses an expression. DMN 1.3 defaults to FEEL if no language is given. */
     private static ModelExpression parseExpression(DomElement element) {
         String language = ModelDom.attribute(element, "expressionLanguage");
-        return new ModelExpression(ModelDom.child(element, "text").map(ModelDom::text).orElse(""), language.isEmpty() ? "feel" : language);
+        return new ModelExpression(
+                ModelDom.child(element, "text").map(ModelDom::text).orElse(""), language.isEmpty() ? "feel" : language);
     }
 }

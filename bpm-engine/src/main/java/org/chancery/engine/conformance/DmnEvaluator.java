@@ -33,7 +33,8 @@ public final class DmnEvaluator {
     private final EvaluationFacts facts;
 
     /** @param inputs each input's value, or the reason it is unknown, by column id */
-    public DmnEvaluator(FeelEvaluator feel, DmnDecision decision, Map<String, ExpressionResult> inputs, EvaluationFacts facts) {
+    public DmnEvaluator(
+            FeelEvaluator feel, DmnDecision decision, Map<String, ExpressionResult> inputs, EvaluationFacts facts) {
         this.feel = feel;
         this.decision = decision;
         this.inputs = inputs;

@@ -73,7 +73,8 @@ final class ErasureChecker {
         Optional<String> violation = state.applicant.isEmpty() && incomplete
                 ? Optional.of("erasure-unseen") // even the applicant is unknown
                 : findViolation(step, incomplete);
-        boolean uncheckable = violation.filter(code -> code.equals("erasure-unstated") || code.equals("erasure-unseen"))
+        boolean uncheckable = violation
+                .filter(code -> code.equals("erasure-unstated") || code.equals("erasure-unseen"))
                 .isPresent();
         Map<String, String> details = Map.of("erasure", step.text("erasure"));
         if (uncheckable) {
@@ -153,7 +154,9 @@ final class ErasureChecker {
         if (!step.text("role").equals(withdrawal ? request.text("role") : OFFICER)) {
             return Optional.of("erasure-role");
         }
-        return by.equals(state.applicant) && !withdrawal ? Optional.of("erasure-own-case") : checkSameTerms(step, request);
+        return by.equals(state.applicant) && !withdrawal
+                ? Optional.of("erasure-own-case")
+                : checkSameTerms(step, request);
     }
 
     private Optional<String> checkConfirmation(RecordStep step, boolean incomplete) {
@@ -169,7 +172,9 @@ final class ErasureChecker {
         RecordStep request = requested.get(step.text("erasure"));
         if (request == null) {
             boolean ofAnotherCase = texts(step, "keys").equals(Set.of(state.applicant));
-            return ofAnotherCase ? checkCrossCaseConfirmation(step, incomplete) : uncheckedOr("erasure-unrequested", incomplete);
+            return ofAnotherCase
+                    ? checkCrossCaseConfirmation(step, incomplete)
+                    : uncheckedOr("erasure-unrequested", incomplete);
         }
         return checkActor(step, "confirmedBy")
                 .or(() -> checkSameTerms(step, request))
@@ -205,8 +210,9 @@ final class ErasureChecker {
         }
         Set<String> keys = texts(step, "keys");
         boolean emptiedSince = lastListChange > request.leaf();
-        boolean keysMatch =
-                emptiedSince ? keys.contains(person) && !wronglyIncludesApplicant(keys, person) : keys.equals(texts(request, "keys"));
+        boolean keysMatch = emptiedSince
+                ? keys.contains(person) && !wronglyIncludesApplicant(keys, person)
+                : keys.equals(texts(request, "keys"));
         return keysMatch ? Optional.empty() : Optional.of("erasure-other-keys");
     }
 
@@ -217,7 +223,9 @@ final class ErasureChecker {
             return Optional.of("erasure-retention");
         }
         boolean open = !state.ended && !overridden.contains(OPEN);
-        return open || underRetention && !overridden.contains(RETENTION) ? Optional.of("erasure-held") : Optional.empty();
+        return open || underRetention && !overridden.contains(RETENTION)
+                ? Optional.of("erasure-held")
+                : Optional.empty();
     }
 
     private boolean isUnderRetention(Instant at) {

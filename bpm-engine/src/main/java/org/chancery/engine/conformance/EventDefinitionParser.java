@@ -58,8 +58,9 @@ final class EventDefinitionParser {
             case COMPENSATION -> attribute(definition, "activityRef");
             default -> "";
         };
-        Optional<ModelExpression> condition =
-                trigger == Trigger.CONDITION ? child(definition, "condition").map(ModelDom::expression) : Optional.empty();
+        Optional<ModelExpression> condition = trigger == Trigger.CONDITION
+                ? child(definition, "condition").map(ModelDom::expression)
+                : Optional.empty();
         return new Event(trigger, detail, condition, interrupting);
     }
 }

@@ -48,7 +48,8 @@ final class EventTimingChecker {
 
     /** @param occurrence the occurrence number, starting at 1 */
     void check(RecordStep step, ProcessNode node, Instant since, ReplayScope scope, int occurrence) {
-        findViolation(step, node, since, scope, occurrence).ifPresentOrElse(findings::add, () -> recordOccurrence(node, since, scope, occurrence));
+        findViolation(step, node, since, scope, occurrence)
+                .ifPresentOrElse(findings::add, () -> recordOccurrence(node, since, scope, occurrence));
     }
 
     /** Records a valid occurrence of an event. */
@@ -89,9 +90,11 @@ final class EventTimingChecker {
         return findViolation(step, node, since, scope, 1);
     }
 
-    private Optional<CheckerFinding> findViolation(RecordStep step, ProcessNode node, Instant since, ReplayScope scope, int occurrence) {
+    private Optional<CheckerFinding> findViolation(
+            RecordStep step, ProcessNode node, Instant since, ReplayScope scope, int occurrence) {
         if (node.isTriggeredBy(Trigger.TIMER)) {
-            return checkTimer(step, node, possibleDueDates(node, since, scope, occurrence).min(Comparator.naturalOrder()));
+            return checkTimer(
+                    step, node, possibleDueDates(node, since, scope, occurrence).min(Comparator.naturalOrder()));
         }
         return node.isTriggeredBy(Trigger.CONDITION)
                 ? node.event().condition().flatMap(condition -> checkCondition(step, node, condition, scope))
@@ -112,7 +115,8 @@ final class EventTimingChecker {
         return findings.newDeviation(step, timer.id(), "too-early", Map.of("due", due.toString(), "at", at.toString()));
     }
 
-    private Optional<CheckerFinding> checkCondition(RecordStep step, ProcessNode node, ModelExpression condition, ReplayScope scope) {
+    private Optional<CheckerFinding> checkCondition(
+            RecordStep step, ProcessNode node, ModelExpression condition, ReplayScope scope) {
         ExpressionResult met = feel.evaluate(condition, scope.evaluationFacts());
         if (!met.known()) {
             return Optional.of(findings.newUnchecked(step, node.id(), met.reason(), met.missing()));
@@ -124,7 +128,8 @@ final class EventTimingChecker {
     }
 
     /** Returns the possible due dates. A timer running during a migration either retains its date or restarts. */
-    private static Stream<Instant> possibleDueDates(ProcessNode node, Instant since, ReplayScope scope, int occurrence) {
+    private static Stream<Instant> possibleDueDates(
+            ProcessNode node, Instant since, ReplayScope scope, int occurrence) {
         Stream<Instant> own = dueDate(node, since, scope, occurrence).stream();
         return scope.migration
                 .filter(migration -> since.isBefore(migration.at()))
@@ -143,9 +148,12 @@ final class EventTimingChecker {
         }
         return dueDate(node, since, scope, occurrences.count() + 1)
                 // the engine does not catch up on missed occurrences
-                .flatMap(due -> due.isAfter(occurrences.last()) ? Optional.of(due) : dueDate(node, occurrences.last(), scope, 1))
-                .filter(due ->
-                        lastDueDate(node, since, scope).filter(end -> end.isBefore(due)).isEmpty());
+                .flatMap(due -> due.isAfter(occurrences.last())
+                        ? Optional.of(due)
+                        : dueDate(node, occurrences.last(), scope, 1))
+                .filter(due -> lastDueDate(node, since, scope)
+                        .filter(end -> end.isBefore(due))
+                        .isEmpty());
     }
 
     /** Returns the last due date of a timer with a repeat count; empty if it is unbounded. */

@@ -103,7 +103,8 @@ public final class FeelEvaluator {
         }
         CacheKey key = new CacheKey(parsed, input, referencedValues(parsed, facts));
         if (!SafeFeelSubset.isWithinSizeLimit(input)
-                || !SafeFeelSubset.areWithinSizeLimit(parsed.referenceCount, key.values().values())) {
+                || !SafeFeelSubset.areWithinSizeLimit(
+                        parsed.referenceCount, key.values().values())) {
             return ExpressionResult.unknown("failed");
         }
         if (!isCacheable(input) || !key.values().values().stream().allMatch(FeelEvaluator::isCacheable)) {
@@ -161,7 +162,8 @@ public final class FeelEvaluator {
     }
 
     private static Optional<Parsed> parse(ParseResult result) {
-        if (!result.isSuccess() || !SafeFeelSubset.isAllowed(result.parsedExpression().expression())) {
+        if (!result.isSuccess()
+                || !SafeFeelSubset.isAllowed(result.parsedExpression().expression())) {
             return Optional.empty();
         }
         List<String> names = new ArrayList<>();

@@ -43,13 +43,15 @@ final class FindingCollector {
 
     /** Creates a deviation without adding it. */
     CheckerFinding newDeviation(RecordStep step, String element, String code, Map<String, String> details) {
-        return new CheckerFinding(CheckerFinding.Kind.DEVIATION, caseName, step.leaf(), step.number(), element, code, details);
+        return new CheckerFinding(
+                CheckerFinding.Kind.DEVIATION, caseName, step.leaf(), step.number(), element, code, details);
     }
 
     /** Creates an unchecked finding without adding it. */
     CheckerFinding newUnchecked(RecordStep step, String element, String code, Set<String> facts) {
         Map<String, String> details = Map.of("facts", String.join(", ", new TreeSet<>(facts)));
-        return new CheckerFinding(CheckerFinding.Kind.NOT_JUDGED, caseName, step.leaf(), step.number(), element, code, details);
+        return new CheckerFinding(
+                CheckerFinding.Kind.NOT_JUDGED, caseName, step.leaf(), step.number(), element, code, details);
     }
 
     /** Returns the findings added since the previous call. */

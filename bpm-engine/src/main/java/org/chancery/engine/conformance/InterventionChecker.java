@@ -34,7 +34,11 @@ final class InterventionChecker {
     private final VerifiedModelCache models;
     private final FindingCollector findings;
 
-    InterventionChecker(ReplayedCaseState state, RecordCheckState recordState, VerifiedModelCache models, FindingCollector findings) {
+    InterventionChecker(
+            ReplayedCaseState state,
+            RecordCheckState recordState,
+            VerifiedModelCache models,
+            FindingCollector findings) {
         this.state = state;
         this.recordState = recordState;
         this.models = models;
@@ -53,7 +57,9 @@ final class InterventionChecker {
             return true;
         }
         requireRole(step, recordState, findings);
-        return step.type().equals("modified") ? checkModification(step, process.get()) : checkMigration(step, process.get());
+        return step.type().equals("modified")
+                ? checkModification(step, process.get())
+                : checkMigration(step, process.get());
     }
 
     /** An analyst may migrate if the record identifies the release and its two users. It is still a deviation. */
@@ -136,7 +142,9 @@ final class InterventionChecker {
             Optional<ProcessNode> sourceNode = model.node(from);
             Optional<ProcessNode> targetNode = target.node(to);
             if (sourceNode.isPresent()
-                    && targetNode.filter(node -> ReplayedMigration.isCompatible(sourceNode.get(), node)).isPresent()) {
+                    && targetNode
+                            .filter(node -> ReplayedMigration.isCompatible(sourceNode.get(), node))
+                            .isPresent()) {
                 elements.put(from, to);
             } else {
                 reportInvalidMove(step, from, to);
@@ -151,7 +159,8 @@ final class InterventionChecker {
 
     /** Checks and applies the move of one activity instance. */
     private void checkMove(RecordStep step) {
-        Optional<ReplayedActivity> activity = state.activity(step.instance()).or(() -> Optional.ofNullable(recordState.removed.get(step.instance())));
+        Optional<ReplayedActivity> activity =
+                state.activity(step.instance()).or(() -> Optional.ofNullable(recordState.removed.get(step.instance())));
         Optional<ReplayScope> scope = state.scope(step.scope())
                 .filter(found ->
                         activity.filter(moving -> belongsTo(moving.node, found)).isPresent());

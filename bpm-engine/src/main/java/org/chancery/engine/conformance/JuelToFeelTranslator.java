@@ -47,7 +47,8 @@ final class JuelToFeelTranslator {
                     return Optional.empty();
                 }
                 feel.append("not(").append(negated.get()).append(") ");
-                position += code.substring(position).indexOf(negated.get()) + negated.get().length();
+                position += code.substring(position).indexOf(negated.get())
+                        + negated.get().length();
             } else {
                 feel.append(translateToken(token, found)).append(' ');
             }

@@ -47,8 +47,8 @@ public final class LedgerConformance {
     /** @param limit the number of cases held in memory if there is a store for less recent ones */
     LedgerConformance(ModelFileSource modelSource, InstantSource clock, Optional<CheckerStateStore> store, int limit) {
         this.clock = clock;
-        models = new VerifiedModelCache(
-                store.<ModelFileSource>map(known -> new CachingModelSource(modelSource, known)).orElse(modelSource));
+        models = new VerifiedModelCache(store.<ModelFileSource>map(known -> new CachingModelSource(modelSource, known))
+                .orElse(modelSource));
         cases = new TrackedCaseCache(
                 name -> new CaseTracker(name, new CaseReplayer(name, models, feel, deployments), deployments, times),
                 store,
@@ -134,7 +134,8 @@ public final class LedgerConformance {
     /** Reports a record that does not disclose what happened, for each of its cases or without a case. */
     private List<CheckerFinding> reportHidden(long leaf, String code, Map<String, CaseTracker> affected) {
         if (affected.isEmpty()) {
-            CheckerFinding finding = new CheckerFinding(CheckerFinding.Kind.NOT_JUDGED, "", leaf, -1, "", code, Map.of());
+            CheckerFinding finding =
+                    new CheckerFinding(CheckerFinding.Kind.NOT_JUDGED, "", leaf, -1, "", code, Map.of());
             unreadable.add(finding);
             return List.of(finding);
         }
@@ -215,7 +216,8 @@ public final class LedgerConformance {
             return List.of();
         }
         try {
-            return new OmissionChecker(replay.state(), replay.timers()).check(tracker.name(), tracker.lastLeaf(), now());
+            return new OmissionChecker(replay.state(), replay.timers())
+                    .check(tracker.name(), tracker.lastLeaf(), now());
         } catch (RuntimeException | StackOverflowError e) {
             String process = tracker.model().map(ModelRef::key).orElse("");
             return List.of(new CheckerFinding(

@@ -60,7 +60,8 @@ final class MembershipChangeChecker {
 
     void write(CheckerStateWriter out) {
         List<String> signatures = List.copyOf(proposed.keySet());
-        out.writeStrings(signatures).writeStrings(signatures.stream().map(proposed::get).toList());
+        out.writeStrings(signatures)
+                .writeStrings(signatures.stream().map(proposed::get).toList());
     }
 
     void read(CheckerStateReader in) {

@@ -62,6 +62,7 @@ public final class ModelDom {
 
     static ModelExpression expression(DomElement element) {
         String language = attribute(element, "language");
-        return new ModelExpression(text(element), language.isEmpty() ? attribute(element, "expressionLanguage") : language);
+        return new ModelExpression(
+                text(element), language.isEmpty() ? attribute(element, "expressionLanguage") : language);
     }
 }

@@ -43,7 +43,8 @@ final class MultiInstanceChecker {
                     .map(expected -> expected.text().matches("\\d{1,9}")
                             ? ExpressionResult.of(new BigDecimal(expected.text()))
                             : feel.evaluate(expected, body.evaluationFacts()))
-                    .or(() -> Optional.of(ExpressionResult.missing(Set.of(multiInstance.collection())))); // the size of a collection is not public
+                    .or(() -> Optional.of(ExpressionResult.missing(
+                            Set.of(multiInstance.collection())))); // the size of a collection is not public
         }
     }
 
@@ -77,7 +78,8 @@ final class MultiInstanceChecker {
         facts.put(COUNT, count);
         facts.put("nrOfCompletedInstances", done);
         facts.put("nrOfActiveInstances", multiInstance.sequential() ? 1 : count.intValue() - done);
-        ExpressionResult satisfied = feel.evaluate(completionCondition.get(), EvaluationFacts.of(facts, inside.model.publicFacts()));
+        ExpressionResult satisfied =
+                feel.evaluate(completionCondition.get(), EvaluationFacts.of(facts, inside.model.publicFacts()));
         recordState.allowCancellation(inside);
         if (!satisfied.known()) {
             findings.addUnchecked(step, activity.node.id(), satisfied);

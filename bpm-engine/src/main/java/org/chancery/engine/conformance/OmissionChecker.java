@@ -34,8 +34,10 @@ final class OmissionChecker {
         if (state.ended || state.root().isEmpty()) {
             return omissions;
         }
-        List<PendingTimer> timers = state.scopes().stream().flatMap(this::pendingTimers).toList();
-        boolean hasDeadline = state.dueUntil.filter(until -> !until.isBefore(now)).isPresent();
+        List<PendingTimer> timers =
+                state.scopes().stream().flatMap(this::pendingTimers).toList();
+        boolean hasDeadline =
+                state.dueUntil.filter(until -> !until.isBefore(now)).isPresent();
         if (timers.isEmpty() && !hasDeadline) {
             omissions.add(omission(caseName, leaf, "", "no-clock", Map.of()));
         }
@@ -80,7 +82,8 @@ final class OmissionChecker {
     }
 
     /** Returns the timer, unless it has already fired as often as it may. */
-    private Stream<PendingTimer> pendingTimers(ProcessNode timer, Instant since, ReplayScope scope, EventOccurrences recorded) {
+    private Stream<PendingTimer> pendingTimers(
+            ProcessNode timer, Instant since, ReplayScope scope, EventOccurrences recorded) {
         EventOccurrences occurrences = Objects.requireNonNullElse(recorded, EventOccurrences.NEVER);
         return timing.canOccur(timer, scope, occurrences.count() + 1)
                 ? Stream.of(new PendingTimer(timer, timing.nextDueDate(timer, since, scope, occurrences)))

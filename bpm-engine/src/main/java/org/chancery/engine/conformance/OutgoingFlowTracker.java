@@ -14,7 +14,8 @@ final class OutgoingFlowTracker {
     private final FeelEvaluator feel;
     private final FindingCollector findings;
 
-    OutgoingFlowTracker(ReplayedCaseState state, RecordCheckState recordState, FeelEvaluator feel, FindingCollector findings) {
+    OutgoingFlowTracker(
+            ReplayedCaseState state, RecordCheckState recordState, FeelEvaluator feel, FindingCollector findings) {
         this.state = state;
         this.recordState = recordState;
         this.feel = feel;
@@ -38,7 +39,9 @@ final class OutgoingFlowTracker {
             flowChecker.checkChoice(step, scope, node, flows, step.facts());
             flowChecker.addTokens(step, scope, node, flows);
         } else if (node.isJoin()) {
-            scope.joinArrivals.computeIfAbsent(node.id(), id -> new ArrayList<>()).add(activity.via);
+            scope.joinArrivals
+                    .computeIfAbsent(node.id(), id -> new ArrayList<>())
+                    .add(activity.via);
         } else {
             ReplayScope.adjustCount(scope.pendingExits, node.id(), 1);
         }
@@ -53,8 +56,8 @@ final class OutgoingFlowTracker {
             return;
         }
         SequenceFlowChecker flowChecker = new SequenceFlowChecker(feel, recordState, findings);
-        boolean manual =
-                recordState.interventions.stream().anyMatch(intervention -> intervention.tryTakeFlow(scope.get(), from.get(), step.element()));
+        boolean manual = recordState.interventions.stream()
+                .anyMatch(intervention -> intervention.tryTakeFlow(scope.get(), from.get(), step.element()));
         if (manual || scope.get().consumePendingFlow(from.get().id(), step.element())) {
             flowChecker.addTokens(step, scope.get(), from.get(), List.of(step.element()));
             return;

@@ -13,7 +13,8 @@ import java.util.Set;
  * @param cases its cases, in order of appearance
  * @param time the record's time, if it is a record
  */
-record ParsedEntry(long leaf, Optional<String> hiddenReason, Set<String> cases, List<RecordStep> steps, Optional<Instant> time) {
+record ParsedEntry(
+        long leaf, Optional<String> hiddenReason, Set<String> cases, List<RecordStep> steps, Optional<Instant> time) {
 
     static ParsedEntry parse(long leaf, byte[] publicPart) {
         try {

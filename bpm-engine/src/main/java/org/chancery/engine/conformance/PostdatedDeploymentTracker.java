@@ -51,7 +51,8 @@ final class PostdatedDeploymentTracker {
 
     void write(CheckerStateWriter out) {
         out.writeLong(pending.size());
-        pending.forEach((leaf, known) -> out.writeLong(leaf).writeInstant(known.at()).writeLong(known.entries()));
+        pending.forEach(
+                (leaf, known) -> out.writeLong(leaf).writeInstant(known.at()).writeLong(known.entries()));
         out.writeLong(corrections.size());
         corrections.forEach(
                 (leaf, known) -> out.writeLong(leaf).writeLong(known.from()).writeInstant(known.at()));

@@ -54,14 +54,17 @@ public record ProcessModel(
 
     /** Returns the start event of a process, subprocess or event subprocess. */
     public Optional<ProcessNode> startEvent(ProcessNode scope) {
-        return children(scope).stream().filter(node -> node.is(ProcessNode.Kind.START)).findFirst();
+        return children(scope).stream()
+                .filter(node -> node.is(ProcessNode.Kind.START))
+                .findFirst();
     }
 
     /** Returns whether this is an event subprocess that cancels the rest of its scope when it starts. */
     boolean isInterrupting(ProcessNode event) {
         return event.is(ProcessNode.Kind.EVENT_SUBPROCESS)
                 && startEvent(event)
-                        .filter(start -> start.event().interrupting() && !start.isTriggeredBy(ProcessNode.Trigger.COMPENSATION))
+                        .filter(start ->
+                                start.event().interrupting() && !start.isTriggeredBy(ProcessNode.Trigger.COMPENSATION))
                         .isPresent();
     }
 

@@ -120,7 +120,8 @@ public final class ProcessModelParser {
     /** Returns the host activity of each boundary event, by event id. */
     private static Map<String, String> boundaryHosts(DomElement scope) {
         Map<String, String> hosts = new HashMap<>();
-        children(scope, "boundaryEvent").forEach(element -> hosts.put(attribute(element, "id"), attribute(element, "attachedToRef")));
+        children(scope, "boundaryEvent")
+                .forEach(element -> hosts.put(attribute(element, "id"), attribute(element, "attachedToRef")));
         scope.getChildElements().forEach(inner -> hosts.putAll(boundaryHosts(inner)));
         return hosts;
     }
@@ -187,7 +188,8 @@ public final class ProcessModelParser {
 
     private static ProcessNode.Binding parseBinding(DomElement element, String attributePrefix) {
         String kind = extension(element, attributePrefix + "Binding");
-        return new ProcessNode.Binding(kind, extension(element, attributePrefix + (kind.equals("versionTag") ? "VersionTag" : "Version")));
+        return new ProcessNode.Binding(
+                kind, extension(element, attributePrefix + (kind.equals("versionTag") ? "VersionTag" : "Version")));
     }
 
     private static ProcessNode.Assignment parseAssignment(DomElement element) {
@@ -217,6 +219,8 @@ public final class ProcessModelParser {
         });
         boolean single = extension(element, "mapDecisionResult").equals("singleEntry");
         return new ProcessNode.DecisionCall(
-                extension(element, "decisionRef"), single ? extension(element, "resultVariable") : "", Map.copyOf(outputs));
+                extension(element, "decisionRef"),
+                single ? extension(element, "resultVariable") : "",
+                Map.copyOf(outputs));
     }
 }

@@ -156,7 +156,9 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
                 parseModelRef(model),
                 texts(members.get("flows")),
                 object(members.getOrDefault("facts", Map.of())),
-                actor.isEmpty() ? Optional.empty() : Optional.of(new RecordStep.StepActor(text(actor, "org"), text(actor, "key"))),
+                actor.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new RecordStep.StepActor(text(actor, "org"), text(actor, "key"))),
                 members);
     }
 

@@ -16,7 +16,11 @@ final class RecordCheckState {
      * @param boundaryEvents whether an asynchronous boundary event could have occurred then
      * @param eventSubprocesses the same for the interrupting event subprocesses in its scope
      */
-    record Cancellation(ReplayedActivity activity, RecordStep step, AsyncEventChecker.Violations boundaryEvents, AsyncEventChecker.Violations eventSubprocesses) {
+    record Cancellation(
+            ReplayedActivity activity,
+            RecordStep step,
+            AsyncEventChecker.Violations boundaryEvents,
+            AsyncEventChecker.Violations eventSubprocesses) {
         AsyncEventChecker.Violations combined() {
             Map<String, Optional<CheckerFinding>> both = new HashMap<>(boundaryEvents.byEvent());
             both.putAll(eventSubprocesses.byEvent());
@@ -29,7 +33,13 @@ final class RecordCheckState {
      *
      * @param causeCount the number of cancellation causes before them
      */
-    record TakenFlows(RecordStep step, ReplayScope scope, ProcessNode from, List<String> flows, Map<String, Object> facts, int causeCount) {}
+    record TakenFlows(
+            RecordStep step,
+            ReplayScope scope,
+            ProcessNode from,
+            List<String> flows,
+            Map<String, Object> facts,
+            int causeCount) {}
 
     /**
      * A finding that is dropped if the scope's contents are cancelled later.
@@ -63,7 +73,11 @@ final class RecordCheckState {
      * @param exported the outputs visible to later decisions in the same evaluation
      */
     record DecisionStep(
-            RecordStep step, ModelRef decision, Map<String, ExpressionResult> outputs, Map<String, ExpressionResult> exported, boolean multiValued) {
+            RecordStep step,
+            ModelRef decision,
+            Map<String, ExpressionResult> outputs,
+            Map<String, ExpressionResult> exported,
+            boolean multiValued) {
         String key() {
             return decision.key();
         }
@@ -73,8 +87,11 @@ final class RecordCheckState {
     Optional<ReplayedActivity> lastCancelled(ReplayScope scope, String element) {
         return cancelled.stream()
                 .map(Cancellation::activity)
-                .filter(activity -> activity.scope == scope && activity.node.id().equals(element))
-                .filter(activity -> activity.multiInstanceBody || activity.node.multiInstance().isEmpty() || scope.multiInstanceBody)
+                .filter(activity ->
+                        activity.scope == scope && activity.node.id().equals(element))
+                .filter(activity -> activity.multiInstanceBody
+                        || activity.node.multiInstance().isEmpty()
+                        || scope.multiInstanceBody)
                 .reduce((first, last) -> last);
     }
 
@@ -94,12 +111,14 @@ final class RecordCheckState {
     }
 
     private static boolean contains(ReplayedActivity activity, ReplayedActivity found) {
-        return found == activity || activity.childScope.filter(found.scope::isWithin).isPresent();
+        return found == activity
+                || activity.childScope.filter(found.scope::isWithin).isPresent();
     }
 
     /** Returns whether the scope's contents were cancelled after the finding was deferred. */
     boolean isCancelledSince(DeferredFinding deferred) {
-        ReplayedActivity inside = new ReplayedActivity("", deferred.node(), deferred.scope(), false, "", deferred.scope().since);
+        ReplayedActivity inside =
+                new ReplayedActivity("", deferred.node(), deferred.scope(), false, "", deferred.scope().since);
         return cancellationCauses.stream().skip(deferred.causeCount()).anyMatch(cause -> cause.test(inside));
     }
 
@@ -115,7 +134,8 @@ final class RecordCheckState {
                         && !found.flows().contains(step.element()))
                 .findFirst()
                 .orElseGet(() -> {
-                    TakenFlows created = new TakenFlows(step, scope, from, new ArrayList<>(), new HashMap<>(), cancellationCauses.size());
+                    TakenFlows created = new TakenFlows(
+                            step, scope, from, new ArrayList<>(), new HashMap<>(), cancellationCauses.size());
                     taken.add(created);
                     return created;
                 });

@@ -16,7 +16,12 @@ final class RecordEndChecker {
     private final FindingCollector findings;
     private final Optional<RecordStep> last;
 
-    RecordEndChecker(ReplayedCaseState state, RecordCheckState recordState, FeelEvaluator feel, FindingCollector findings, Optional<RecordStep> last) {
+    RecordEndChecker(
+            ReplayedCaseState state,
+            RecordCheckState recordState,
+            FeelEvaluator feel,
+            FindingCollector findings,
+            Optional<RecordStep> last) {
         this.state = state;
         this.recordState = recordState;
         this.feel = feel;
@@ -41,7 +46,8 @@ final class RecordEndChecker {
     private void checkCancellations() {
         // outer scopes first, because their event also cancels everything inside
         recordState.cancelled.stream()
-                .sorted(Comparator.comparingInt(cancelled -> cancelled.activity().scope.depth()))
+                .sorted(Comparator.comparingInt(
+                        cancelled -> cancelled.activity().scope.depth()))
                 .forEach(this::expectAsyncEvent);
         recordState.cancelled.stream()
                 .filter(cancelled -> !recordState.hasCancellationCause(cancelled.activity()))
@@ -56,7 +62,8 @@ final class RecordEndChecker {
         if (recordState.hasCancellationCause(activity)) {
             return;
         }
-        boolean all = scope.activities.isEmpty() && cancelled.eventSubprocesses().hasEvents();
+        boolean all =
+                scope.activities.isEmpty() && cancelled.eventSubprocesses().hasEvents();
         if (cancelled.boundaryEvents().hasEvents()) {
             await(scope, activity.node, activity.since, all ? cancelled.combined() : cancelled.boundaryEvents());
             recordState.allowCancellation(activity);
@@ -67,7 +74,8 @@ final class RecordEndChecker {
         }
     }
 
-    private void await(ReplayScope scope, ProcessNode cancelled, Instant since, AsyncEventChecker.Violations violations) {
+    private void await(
+            ReplayScope scope, ProcessNode cancelled, Instant since, AsyncEventChecker.Violations violations) {
         violations.forCancellation().forEach(findings::add);
         scope.awaited.add(new ReplayScope.AwaitedEvent(cancelled.id(), since, violations));
     }
@@ -80,7 +88,8 @@ final class RecordEndChecker {
             }
         }
         List.copyOf(scope.pendingExits.keySet()).stream()
-                .filter(id -> scope.model.node(id).filter(ProcessNode::asyncAfter).isEmpty())
+                .filter(id ->
+                        scope.model.node(id).filter(ProcessNode::asyncAfter).isEmpty())
                 .forEach(id -> {
                     scope.pendingExits.remove(id);
                     scope.reported = true;

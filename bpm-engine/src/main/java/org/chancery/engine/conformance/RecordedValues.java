@@ -50,7 +50,11 @@ public final class RecordedValues {
         };
         return text.length() <= MAX_DISPLAY_LENGTH
                 ? text
-                : text.substring(0, Character.isHighSurrogate(text.charAt(MAX_DISPLAY_LENGTH - 1)) ? MAX_DISPLAY_LENGTH - 1 : MAX_DISPLAY_LENGTH)
+                : text.substring(
+                                0,
+                                Character.isHighSurrogate(text.charAt(MAX_DISPLAY_LENGTH - 1))
+                                        ? MAX_DISPLAY_LENGTH - 1
+                                        : MAX_DISPLAY_LENGTH)
                         + "…";
     }
 }

@@ -82,7 +82,14 @@ final class ReplayScope {
     int instancesStarted;
     int instancesCompleted;
 
-    ReplayScope(String tag, Optional<ReplayedActivity> owner, ProcessNode node, boolean multiInstanceBody, ProcessModel model, ModelRef ref, Instant at) {
+    ReplayScope(
+            String tag,
+            Optional<ReplayedActivity> owner,
+            ProcessNode node,
+            boolean multiInstanceBody,
+            ProcessModel model,
+            ModelRef ref,
+            Instant at) {
         this.tag = tag;
         this.owner = owner;
         this.node = node;
@@ -116,7 +123,8 @@ final class ReplayScope {
     boolean isSelfCompensating(ReplayScope ancestor) {
         return this != ancestor
                 && (compensatesItself
-                        || parent().filter(at -> at.isSelfCompensating(ancestor)).isPresent());
+                        || parent().filter(at -> at.isSelfCompensating(ancestor))
+                                .isPresent());
     }
 
     /** Returns whether this scope belongs to, or is nested in, the element, searching up to the ancestor. */
@@ -188,7 +196,9 @@ final class ReplayScope {
 
     /** Returns the element's open activity instances. */
     List<ReplayedActivity> openInstances(String element) {
-        return activities.stream().filter(open -> open.node.id().equals(element)).toList();
+        return activities.stream()
+                .filter(open -> open.node.id().equals(element))
+                .toList();
     }
 
     /** Returns the distinct ids of the open elements, comma-separated. */

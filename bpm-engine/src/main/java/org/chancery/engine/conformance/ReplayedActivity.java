@@ -30,7 +30,8 @@ final class ReplayedActivity {
     /** True once a call activity's process has ended. */
     boolean calledProcessEnded;
 
-    ReplayedActivity(String tag, ProcessNode node, ReplayScope scope, boolean multiInstanceBody, String via, Instant since) {
+    ReplayedActivity(
+            String tag, ProcessNode node, ReplayScope scope, boolean multiInstanceBody, String via, Instant since) {
         this.tag = tag;
         this.node = node;
         this.scope = scope;

@@ -41,8 +41,8 @@ final class ReplayedCaseState {
     /** Returns the process that this step ends, if any. */
     Optional<ReplayScope> endedProcess(RecordStep step) {
         return scope(step.instance())
-                .filter(scope ->
-                        scope.node.is(ProcessNode.Kind.PROCESS) && scope.node.id().equals(step.element()));
+                .filter(scope -> scope.node.is(ProcessNode.Kind.PROCESS)
+                        && scope.node.id().equals(step.element()));
     }
 
     /** Marks the case as ended. */
@@ -85,7 +85,8 @@ final class ReplayedCaseState {
                     activity.scope.model,
                     activity.scope.ref,
                     activity.since);
-            inside.started = activity.awaitingChild && !activity.multiInstanceBody; // started manually, not by its own start event
+            inside.started = activity.awaitingChild
+                    && !activity.multiInstanceBody; // started manually, not by its own start event
             activity.childScope = Optional.of(inside);
             scopes.put(activity.tag, inside);
         }
@@ -154,7 +155,10 @@ final class ReplayedCaseState {
     private boolean isInsideOpen(ReplayScope ended, ReplayScope ancestor) {
         Optional<ReplayScope> at = ended.parent();
         while (at.isPresent() && at.get() != ancestor) {
-            if (at.get().owner.filter(activity -> activities.get(activity.tag) == activity).isPresent()) {
+            if (at.get()
+                    .owner
+                    .filter(activity -> activities.get(activity.tag) == activity)
+                    .isPresent()) {
                 return true;
             }
             at = at.get().parent();

@@ -35,7 +35,8 @@ final class ReplayedMigration implements ManualIntervention {
     private final Set<String> newEnclosing = new HashSet<>();
 
     /** @param elements maps source element ids to target element ids */
-    ReplayedMigration(RecordStep step, ReplayScope process, ProcessModel target, ModelRef ref, Map<String, String> elements) {
+    ReplayedMigration(
+            RecordStep step, ReplayScope process, ProcessModel target, ModelRef ref, Map<String, String> elements) {
         this.target = target;
         this.ref = ref;
         this.elements = elements;
@@ -79,7 +80,9 @@ final class ReplayedMigration implements ManualIntervention {
                                 activity.via = mapFlow(activity.via, found);
                             },
                             () -> ended.add(activity));
-            activity.childScope.filter(inside -> !inside.node.is(Kind.PROCESS)).ifPresent(inside -> migrateScope(inside, activity.node));
+            activity.childScope
+                    .filter(inside -> !inside.node.is(Kind.PROCESS))
+                    .ifPresent(inside -> migrateScope(inside, activity.node));
         }
     }
 
@@ -92,7 +95,8 @@ final class ReplayedMigration implements ManualIntervention {
 
     private void addEnclosingScopes(ProcessNode mapped, ReplayScope scope) {
         target.nodes().values().stream()
-                .filter(outer -> outer.isSubprocess() && target.isInside(mapped.id(), outer) && !isAlreadyInside(scope, outer))
+                .filter(outer ->
+                        outer.isSubprocess() && target.isInside(mapped.id(), outer) && !isAlreadyInside(scope, outer))
                 .forEach(outer -> newEnclosing.add(outer.id()));
     }
 
@@ -102,7 +106,9 @@ final class ReplayedMigration implements ManualIntervention {
                 && scope.owner.filter(ended::contains).isEmpty();
         return here
                 || !scope.node.is(Kind.PROCESS)
-                        && scope.parent().filter(at -> isAlreadyInside(at, outer)).isPresent();
+                        && scope.parent()
+                                .filter(at -> isAlreadyInside(at, outer))
+                                .isPresent();
     }
 
     /** Maps a flow missing from the target model to any unused incoming flow, since joins only count them. */
@@ -122,7 +128,8 @@ final class ReplayedMigration implements ManualIntervention {
     /** An activity instance without a mapping is cancelled. */
     @Override
     public boolean cancels(ReplayedActivity activity) {
-        return ended.contains(activity) || activity.scope.owner.filter(this::cancels).isPresent();
+        return ended.contains(activity)
+                || activity.scope.owner.filter(this::cancels).isPresent();
     }
 
     /** A subprocess that newly encloses a migrated element may start. */
@@ -149,7 +156,8 @@ final class ReplayedMigration implements ManualIntervention {
         for (String id : List.copyOf(scope.pendingExits.keySet())) {
             target.node(id)
                     .flatMap(node -> findNewScope(scope, node, state))
-                    .ifPresent(inside -> ReplayScope.adjustCount(inside.pendingExits, id, scope.pendingExits.remove(id)));
+                    .ifPresent(
+                            inside -> ReplayScope.adjustCount(inside.pendingExits, id, scope.pendingExits.remove(id)));
         }
     }
 
@@ -157,18 +165,21 @@ final class ReplayedMigration implements ManualIntervention {
         return scope.node.id().equals(node.parent())
                 ? Optional.empty()
                 : state.scopes().stream()
-                        .filter(at ->
-                                newEnclosing.contains(at.node.id()) && at.node.id().equals(node.parent()))
+                        .filter(at -> newEnclosing.contains(at.node.id())
+                                && at.node.id().equals(node.parent()))
                         .filter(at -> !at.multiInstanceBody && at != scope && at.isWithin(scope))
                         .findFirst();
     }
 
     @Override
     public Set<String> unfulfilledElements(ReplayedCaseState state) {
-        state.scopes().stream().filter(scope -> scope.model == target).forEach(scope -> moveWaitingTokens(scope, state));
+        state.scopes().stream()
+                .filter(scope -> scope.model == target)
+                .forEach(scope -> moveWaitingTokens(scope, state));
         Set<String> open = new TreeSet<>();
         ended.stream()
-                .filter(activity -> state.activity(activity.tag).filter(activity::equals).isPresent())
+                .filter(activity ->
+                        state.activity(activity.tag).filter(activity::equals).isPresent())
                 .forEach(activity -> open.add(activity.node.id()));
         return open;
     }

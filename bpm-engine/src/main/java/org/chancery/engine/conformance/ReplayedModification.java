@@ -20,8 +20,10 @@ final class ReplayedModification implements ManualIntervention {
     ReplayedModification(RecordStep step, ReplayScope process) {
         this.process = process;
         this.cancelled = Set.copyOf(elements(step, "cancelled"));
-        elements(step, "before").forEach(id -> instructions.add(new StartInstruction(Position.BEFORE, id, process.model)));
-        elements(step, "after").forEach(id -> instructions.add(new StartInstruction(Position.AFTER, id, process.model)));
+        elements(step, "before")
+                .forEach(id -> instructions.add(new StartInstruction(Position.BEFORE, id, process.model)));
+        elements(step, "after")
+                .forEach(id -> instructions.add(new StartInstruction(Position.AFTER, id, process.model)));
         step.texts("on").forEach(id -> instructions.add(new StartInstruction(Position.ON, id, process.model)));
     }
 
@@ -80,7 +82,8 @@ final class ReplayedModification implements ManualIntervention {
             }
             at = enclosing.scope.owner;
         }
-        return isOfProcess(activity.scope) && cancelled.stream().anyMatch(id -> process.model.isInside(id, activity.node));
+        return isOfProcess(activity.scope)
+                && cancelled.stream().anyMatch(id -> process.model.isInside(id, activity.node));
     }
 
     @Override
@@ -104,12 +107,14 @@ final class ReplayedModification implements ManualIntervention {
 
     @Override
     public boolean tryTakeFlow(ReplayScope scope, ProcessNode from, String flow) {
-        return isOfProcess(scope) && (consumeInstruction(Position.ON, flow) || consumeInstruction(Position.AFTER, from.id()));
+        return isOfProcess(scope)
+                && (consumeInstruction(Position.ON, flow) || consumeInstruction(Position.AFTER, from.id()));
     }
 
     private boolean consumeInstruction(Position position, String id) {
-        Optional<StartInstruction> found =
-                instructions.stream().filter(instruction -> instruction.matches(position, id)).findFirst();
+        Optional<StartInstruction> found = instructions.stream()
+                .filter(instruction -> instruction.matches(position, id))
+                .findFirst();
         found.ifPresent(instructions::remove);
         return found.isPresent();
     }
@@ -117,8 +122,10 @@ final class ReplayedModification implements ManualIntervention {
     /** An element with an asynchronous start appears in a later record, so it is not missing. */
     @Override
     public Set<String> unfulfilledElements(ReplayedCaseState state) {
-        instructions.removeIf(instruction -> instruction.position == Position.BEFORE && tryAddWaitingToken(instruction.id, state));
-        return new TreeSet<>(instructions.stream().map(instruction -> instruction.id).toList());
+        instructions.removeIf(
+                instruction -> instruction.position == Position.BEFORE && tryAddWaitingToken(instruction.id, state));
+        return new TreeSet<>(
+                instructions.stream().map(instruction -> instruction.id).toList());
     }
 
     private boolean tryAddWaitingToken(String id, ReplayedCaseState state) {

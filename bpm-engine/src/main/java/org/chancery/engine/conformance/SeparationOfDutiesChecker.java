@@ -45,18 +45,22 @@ final class SeparationOfDutiesChecker {
         }
         Set<String> persons = new HashSet<>();
         step.actor().ifPresent(actor -> persons.add(actor.key()));
-        substitution.filter(recorded -> recorded.leaf() == step.leaf() && recorded.element().equals(node.id()))
+        substitution
+                .filter(recorded ->
+                        recorded.leaf() == step.leaf() && recorded.element().equals(node.id()))
                 .ifPresent(recorded -> persons.add(recorded.text("for")));
         conflicting.stream()
-                .filter(other -> performers.getOrDefault(other, Set.of()).stream().anyMatch(persons::contains))
+                .filter(other ->
+                        performers.getOrDefault(other, Set.of()).stream().anyMatch(persons::contains))
                 .findFirst()
                 .map(other -> other.substring(other.indexOf('/') + 1))
                 .ifPresent(other -> findings.addDeviation(step, node.id(), "same-person", Map.of("first", other)));
         performers.computeIfAbsent(own, key -> new HashSet<>()).addAll(persons);
         node.assignment().separateFrom().stream()
                 .filter(other -> other.contains("/"))
-                .forEach(other ->
-                        referencedBy.computeIfAbsent(other, key -> new HashSet<>()).add(own));
+                .forEach(other -> referencedBy
+                        .computeIfAbsent(other, key -> new HashSet<>())
+                        .add(own));
     }
 
     /** Returns the steps that this one refers to and those that refer to it. */
@@ -78,6 +82,8 @@ final class SeparationOfDutiesChecker {
     /** Returns whether this or an enclosing process calls others, whose steps may refer to any of its own. */
     private static boolean involvesCalledProcesses(ReplayScope scope) {
         return scope.model.nodes().values().stream().anyMatch(node -> node.is(ProcessNode.Kind.CALL))
-                || scope.parent().filter(SeparationOfDutiesChecker::involvesCalledProcesses).isPresent();
+                || scope.parent()
+                        .filter(SeparationOfDutiesChecker::involvesCalledProcesses)
+                        .isPresent();
     }
 }

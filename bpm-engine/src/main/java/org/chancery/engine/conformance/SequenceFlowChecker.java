@@ -25,7 +25,8 @@ final class SequenceFlowChecker {
         this(feel, recordState, findings, recordState.cancellationCauses.size());
     }
 
-    private SequenceFlowChecker(FeelEvaluator feel, RecordCheckState recordState, FindingCollector findings, int causeCount) {
+    private SequenceFlowChecker(
+            FeelEvaluator feel, RecordCheckState recordState, FindingCollector findings, int causeCount) {
         this.feel = feel;
         this.recordState = recordState;
         this.findings = findings;
@@ -46,11 +47,17 @@ final class SequenceFlowChecker {
     }
 
     /** Checks that these are the flows that the model selects. */
-    void checkChoice(RecordStep step, ReplayScope scope, ProcessNode node, List<String> flows, Map<String, Object> recorded) {
+    void checkChoice(
+            RecordStep step, ReplayScope scope, ProcessNode node, List<String> flows, Map<String, Object> recorded) {
         Map<String, Object> facts = checkFacts(step, scope, node, recorded);
         EvaluationFacts view = EvaluationFacts.of(facts, scope.model.publicFacts());
         if (node.is(Kind.PARALLEL)) {
-            expect(step, scope, node, flows, node.outgoing().stream().map(Flow::id).toList());
+            expect(
+                    step,
+                    scope,
+                    node,
+                    flows,
+                    node.outgoing().stream().map(Flow::id).toList());
         } else if (node.is(Kind.EXCLUSIVE)) {
             checkExclusive(step, scope, node, flows, view);
         } else {
@@ -59,7 +66,11 @@ final class SequenceFlowChecker {
     }
 
     /** Checks separately recorded flows. After an asynchronous end, each may be taken in its own record. */
-    static void checkDeferred(FeelEvaluator feel, RecordCheckState recordState, FindingCollector findings, RecordCheckState.TakenFlows taken) {
+    static void checkDeferred(
+            FeelEvaluator feel,
+            RecordCheckState recordState,
+            FindingCollector findings,
+            RecordCheckState.TakenFlows taken) {
         new SequenceFlowChecker(feel, recordState, findings, taken.causeCount()).checkDeferred(taken);
     }
 
@@ -104,18 +115,26 @@ final class SequenceFlowChecker {
     }
 
     /** Checks the facts recorded with the flows against their earlier values and returns the merged facts. */
-    private Map<String, Object> checkFacts(RecordStep step, ReplayScope scope, ProcessNode node, Map<String, Object> recorded) {
+    private Map<String, Object> checkFacts(
+            RecordStep step, ReplayScope scope, ProcessNode node, Map<String, Object> recorded) {
         Map<String, Object> known = scope.visibleFacts();
         recorded.forEach((name, value) -> {
             boolean setInThisRecord = !node.isGateway() && recordState.wasAssigned(name, value);
             if (!known.containsKey(name) && !setInThisRecord) {
-                findings.addDeviation(step, node.id(), "fact-unfounded", Map.of("fact", name, "used", RecordedValues.format(value)));
+                findings.addDeviation(
+                        step, node.id(), "fact-unfounded", Map.of("fact", name, "used", RecordedValues.format(value)));
             } else if (!setInThisRecord && !RecordedValues.areEqual(known.get(name), value)) {
                 findings.addDeviation(
                         step,
                         node.id(),
                         "fact-changed",
-                        Map.of("fact", name, "told", RecordedValues.format(known.get(name)), "used", RecordedValues.format(value)));
+                        Map.of(
+                                "fact",
+                                name,
+                                "told",
+                                RecordedValues.format(known.get(name)),
+                                "used",
+                                RecordedValues.format(value)));
             }
         });
         known.putAll(recorded);
@@ -123,7 +142,8 @@ final class SequenceFlowChecker {
     }
 
     /** Expects the first flow in model order whose condition is true, or else the default flow (13.3.2). */
-    private void checkExclusive(RecordStep step, ReplayScope scope, ProcessNode node, List<String> flows, EvaluationFacts facts) {
+    private void checkExclusive(
+            RecordStep step, ReplayScope scope, ProcessNode node, List<String> flows, EvaluationFacts facts) {
         for (Flow flow : node.outgoing()) {
             if (flow.id().equals(node.defaultFlow())) {
                 continue;
@@ -138,7 +158,8 @@ final class SequenceFlowChecker {
             if (!enabled.known()) {
                 boolean wrong = flows.size() != 1 || isFalse(node, flows.getFirst(), facts);
                 if (wrong) {
-                    findings.addDeviation(step, node.id(), "wrong-flow", Map.of("taken", format(flows), "expected", "?"));
+                    findings.addDeviation(
+                            step, node.id(), "wrong-flow", Map.of("taken", format(flows), "expected", "?"));
                 } else {
                     findings.addUnchecked(step, node.id(), enabled);
                 }
@@ -156,7 +177,8 @@ final class SequenceFlowChecker {
     }
 
     /** Expects every flow whose condition is true or absent, or else the default flow (13.3.3). */
-    private void checkInclusive(RecordStep step, ReplayScope scope, ProcessNode node, List<String> flows, EvaluationFacts facts) {
+    private void checkInclusive(
+            RecordStep step, ReplayScope scope, ProcessNode node, List<String> flows, EvaluationFacts facts) {
         List<String> expected = new ArrayList<>();
         Set<String> uncertain = new HashSet<>();
         ExpressionResult unknown = ExpressionResult.of(true);
@@ -185,7 +207,8 @@ final class SequenceFlowChecker {
         possible.addAll(uncertain);
         possible.add(node.defaultFlow());
         if (!new HashSet<>(flows).containsAll(expected) || !possible.containsAll(flows)) {
-            findings.addDeviation(step, node.id(), "wrong-flow", Map.of("taken", format(flows), "expected", format(expected)));
+            findings.addDeviation(
+                    step, node.id(), "wrong-flow", Map.of("taken", format(flows), "expected", format(expected)));
         } else {
             findings.addUnchecked(step, node.id(), unknown);
         }
@@ -195,7 +218,8 @@ final class SequenceFlowChecker {
      * Compares the taken flows with the expected ones. The engine takes flows one at a time, so some may be missing if
      * an earlier one led to cancelling the scope.
      */
-    private void expect(RecordStep step, ReplayScope scope, ProcessNode node, List<String> flows, List<String> expected) {
+    private void expect(
+            RecordStep step, ReplayScope scope, ProcessNode node, List<String> flows, List<String> expected) {
         Runnable wrong = () -> findings.addDeviation(
                 step, node.id(), "wrong-flow", Map.of("taken", format(flows), "expected", format(expected)));
         boolean partial = !flows.isEmpty() && flows.size() < expected.size() && expected.containsAll(flows);
@@ -228,11 +252,13 @@ final class SequenceFlowChecker {
     /** An inclusive join waits for every token that can still reach an incoming flow that has none yet. */
     private static boolean canStillArrive(ReplayScope scope, ProcessNode node, Flow flow) {
         Optional<ProcessNode> source = scope.model.node(flow.source());
-        Set<String> upstream =
-                source.map(at -> new HashSet<>(scope.model.routesTo(at).keySet())).orElseGet(HashSet::new);
+        Set<String> upstream = source.map(
+                        at -> new HashSet<>(scope.model.routesTo(at).keySet()))
+                .orElseGet(HashSet::new);
         upstream.add(flow.source());
         upstream.remove(node.id());
-        return scope.tokens.stream().anyMatch(token -> token.flow.equals(flow.id()) || upstream.contains(token.target.id()))
+        return scope.tokens.stream()
+                        .anyMatch(token -> token.flow.equals(flow.id()) || upstream.contains(token.target.id()))
                 || scope.activities.stream().anyMatch(activity -> upstream.contains(activity.node.id()));
     }
 }

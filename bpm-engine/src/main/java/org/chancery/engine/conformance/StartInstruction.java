@@ -23,7 +23,9 @@ final class StartInstruction {
     StartInstruction(Position position, String id, ProcessModel model) {
         this.position = position;
         this.id = id;
-        String element = position == Position.ON ? model.flow(id).map(ProcessNode.Flow::source).orElse("") : id;
+        String element = position == Position.ON
+                ? model.flow(id).map(ProcessNode.Flow::source).orElse("")
+                : id;
         model.nodes().values().stream()
                 .filter(outer -> outer.isSubprocess() && model.isInside(element, outer))
                 .flatMap(outer -> outer.multiInstance().isPresent() ? Stream.of(outer, outer) : Stream.of(outer))

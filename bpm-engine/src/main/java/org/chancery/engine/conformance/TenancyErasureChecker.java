@@ -60,8 +60,8 @@ final class TenancyErasureChecker {
             case ERASED -> checkExecution(id, terms, step.texts("pending").isEmpty());
             default -> checkDecision(id, terms, step.type().equals(CONFIRMED));
         };
-        return violation.map(code ->
-                new CheckerFinding(CheckerFinding.Kind.DEVIATION, NAME, step.leaf(), step.number(), "", code, Map.of("erasure", id)));
+        return violation.map(code -> new CheckerFinding(
+                CheckerFinding.Kind.DEVIATION, NAME, step.leaf(), step.number(), "", code, Map.of("erasure", id)));
     }
 
     private Optional<String> checkRequest(String id, ErasureTerms terms) {
@@ -102,8 +102,8 @@ final class TenancyErasureChecker {
     void write(CheckerStateWriter out) {
         out.writeStrings(open.keySet());
         open.values()
-                .forEach(
-                        terms -> out.writeStrings(List.of(terms.keys(), terms.legalBasis(), terms.requestedBy(), terms.confirmedBy())));
+                .forEach(terms -> out.writeStrings(
+                        List.of(terms.keys(), terms.legalBasis(), terms.requestedBy(), terms.confirmedBy())));
     }
 
     void read(CheckerStateReader in) {

@@ -29,25 +29,30 @@ final class TokenRealigner {
                                         routes.get(token.target.id()).skipped(), () -> scope.tokens.remove(token))),
                         scope.activities.stream()
                                 .filter(activity -> routes.containsKey(activity.node.id()))
-                                .map(activity ->
-                                        new Candidate(routes.get(activity.node.id()).skipped(), () -> state.close(activity))),
+                                .map(activity -> new Candidate(
+                                        routes.get(activity.node.id()).skipped(), () -> state.close(activity))),
                         // prefer these to elements not yet left, whose flows are recorded separately
                         scope.pendingFlows.stream()
                                 .flatMap(pending -> pending.flows().stream()
                                         .flatMap(flow -> skippedBetween(scope, flow, node, routes).stream()
-                                                .map(skipped ->
-                                                        new Candidate(skipped, () -> scope.consumePendingFlow(pending.from(), flow))))),
+                                                .map(skipped -> new Candidate(
+                                                        skipped,
+                                                        () -> scope.consumePendingFlow(pending.from(), flow))))),
                         scope.pendingExits.keySet().stream()
                                 .filter(routes::containsKey)
                                 .map(ended -> new Candidate(
-                                        withoutFirst(routes.get(ended).skipped()), () -> consumeExit(scope, ended, node, routes))),
+                                        withoutFirst(routes.get(ended).skipped()),
+                                        () -> consumeExit(scope, ended, node, routes))),
                         scope.awaited.stream()
                                 .filter(awaited -> routes.containsKey(awaited.cancelled()))
                                 .map(awaited -> new Candidate(
-                                        withoutFirst(routes.get(awaited.cancelled()).skipped()), () -> scope.awaited.remove(awaited))),
+                                        withoutFirst(
+                                                routes.get(awaited.cancelled()).skipped()),
+                                        () -> scope.awaited.remove(awaited))),
                         scope.model.startEvent(scope.node).stream()
                                 .filter(start -> !scope.started && routes.containsKey(start.id()))
-                                .map(start -> new Candidate(routes.get(start.id()).skipped(), () -> scope.started = true)))
+                                .map(start ->
+                                        new Candidate(routes.get(start.id()).skipped(), () -> scope.started = true)))
                 .flatMap(candidates -> candidates)
                 .min(Comparator.comparingInt(candidate -> candidate.skipped().size()));
         nearest.ifPresent(candidate -> candidate.consume().run());
@@ -73,19 +78,22 @@ final class TokenRealigner {
     }
 
     /** Consumes one unrecorded outgoing flow. After an asynchronous end, the others may follow in later records. */
-    private static void consumeExit(ReplayScope scope, String ended, ProcessNode node, Map<String, ProcessModel.Route> routes) {
+    private static void consumeExit(
+            ReplayScope scope, String ended, ProcessNode node, Map<String, ProcessModel.Route> routes) {
         ReplayScope.adjustCount(scope.pendingExits, ended, -1);
-        Optional<ProcessNode> from = scope.model.node(ended).filter(source -> source.asyncAfter() && !source.is(ProcessNode.Kind.EXCLUSIVE));
-        List<String> flows = new ArrayList<>(
-                from.map(source -> source.outgoing().stream().map(ProcessNode.Flow::id).toList()).orElse(List.of()));
+        Optional<ProcessNode> from =
+                scope.model.node(ended).filter(source -> source.asyncAfter() && !source.is(ProcessNode.Kind.EXCLUSIVE));
+        List<String> flows = new ArrayList<>(from.map(source ->
+                        source.outgoing().stream().map(ProcessNode.Flow::id).toList())
+                .orElse(List.of()));
         flows.stream()
                 .filter(flow -> skippedBetween(scope, flow, node, routes).isPresent())
-                .min(Comparator.comparingInt(
-                        flow -> skippedBetween(scope, flow, node, routes).orElseThrow().size()))
+                .min(Comparator.comparingInt(flow ->
+                        skippedBetween(scope, flow, node, routes).orElseThrow().size()))
                 .ifPresent(flows::remove);
         if (!flows.isEmpty()) {
-            scope.pendingFlows.add(
-                    new ReplayScope.PendingFlows(ended, List.copyOf(flows), from.orElseThrow().is(ProcessNode.Kind.PARALLEL)));
+            scope.pendingFlows.add(new ReplayScope.PendingFlows(
+                    ended, List.copyOf(flows), from.orElseThrow().is(ProcessNode.Kind.PARALLEL)));
         }
     }
 

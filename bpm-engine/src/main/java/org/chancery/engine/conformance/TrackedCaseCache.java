@@ -87,8 +87,8 @@ final class TrackedCaseCache {
             replayed.tracker.applyEntry(ParsedEntry.parse(leaf, entry));
         }
         if (!replayed.tracker.toSummary(replayed.digest).matches(summary)) {
-            throw new CheckerStateStore.StateMismatchException("replayed from entry " + summary.leaves()[0] + " to " + summary.lastLeaf()
-                    + ", a case does not match its stored summary");
+            throw new CheckerStateStore.StateMismatchException("replayed from entry " + summary.leaves()[0] + " to "
+                    + summary.lastLeaf() + ", a case does not match its stored summary");
         }
         replayed.persisted = true;
         return replayed;

@@ -38,7 +38,8 @@ final class VerifiedModelCache {
     }
 
     Optional<ProcessModel> process(ModelRef model) {
-        return load(model.hash(), processes, PARSED_BPMN, ProcessModelParser::parse).map(all -> all.get(model.key()));
+        return load(model.hash(), processes, PARSED_BPMN, ProcessModelParser::parse)
+                .map(all -> all.get(model.key()));
     }
 
     Optional<Map<String, DmnDecision>> decisions(String hash) {

@@ -4,8 +4,8 @@ import java.time.Clock;
 import java.util.List;
 import org.chancery.engine.Actor;
 import org.chancery.engine.OrganisationService;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.task.DefaultUserTaskService;
 
@@ -17,7 +17,12 @@ public final class DefaultOrganisationService implements OrganisationService {
     private final StaffEnrolmentService enrolment;
     private final SubstitutionService substitutions;
 
-    public DefaultOrganisationService(TransactionRunner transactions, ShardContext shard, DefaultUserTaskService tasks, DefaultModelService models, Clock clock) {
+    public DefaultOrganisationService(
+            TransactionRunner transactions,
+            ShardContext shard,
+            DefaultUserTaskService tasks,
+            DefaultModelService models,
+            Clock clock) {
         OrganisationTransactions organisationTransactions = new OrganisationTransactions(transactions, shard, clock);
         this.handovers = new TaskHandoverService(tasks);
         this.charts = new OrgChartService(organisationTransactions);

@@ -8,12 +8,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.OrganisationService.OrgChart;
-import org.chancery.engine.OrganisationService.Department;
-import org.chancery.engine.OrganisationService.Member;
-import org.chancery.engine.OrganisationService.Position;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.OrganisationService.Department;
+import org.chancery.engine.OrganisationService.Member;
+import org.chancery.engine.OrganisationService.OrgChart;
+import org.chancery.engine.OrganisationService.Position;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.organisation.OrgChartRepository;
@@ -52,7 +52,8 @@ record OrgChartService(OrganisationTransactions transactions) {
             OrgChartRepository chart = new OrgChartRepository(connection);
             new OrgChartValidator(chart).validate(department);
             chart.put(department);
-            return transactions.newTransition("department-saved")
+            return transactions
+                    .newTransition("department-saved")
                     .with("department", department.code())
                     .with("organisation", department.organisation())
                     .with("jurisdictions", sorted(department.jurisdictions()));
@@ -64,7 +65,8 @@ record OrgChartService(OrganisationTransactions transactions) {
             OrgChartRepository chart = new OrgChartRepository(connection);
             new OrgChartValidator(chart).validate(position);
             chart.put(position);
-            return transactions.newTransition("position-saved")
+            return transactions
+                    .newTransition("position-saved")
                     .with("position", position.code())
                     .with("department", position.department())
                     .with("groups", sorted(position.groups()))
@@ -75,7 +77,8 @@ record OrgChartService(OrganisationTransactions transactions) {
     void removeDepartment(Actor administrator, String code) {
         executeAsAdministrator(administrator, connection -> {
             OrgChartRepository chart = new OrgChartRepository(connection);
-            if (chart.positions().stream().anyMatch(position -> position.department().equals(code))) {
+            if (chart.positions().stream()
+                    .anyMatch(position -> position.department().equals(code))) {
                 throw new NotPermitted("person.department-in-use", Map.of());
             }
             if (!chart.removeDepartment(code)) {
@@ -88,7 +91,8 @@ record OrgChartService(OrganisationTransactions transactions) {
     /** Removes a vacant position. Removing an occupied one would lift its holders' restrictions. */
     void removePosition(Actor administrator, String code) {
         executeAsAdministrator(administrator, connection -> {
-            if (new StaffRepository(connection).findAll().stream().map(Member::position).anyMatch(code::equals)) {
+            if (new StaffRepository(connection)
+                    .findAll().stream().map(Member::position).anyMatch(code::equals)) {
                 throw new NotPermitted("person.position-in-use", Map.of());
             }
             if (!new OrgChartRepository(connection).removePosition(code)) {
@@ -102,13 +106,15 @@ record OrgChartService(OrganisationTransactions transactions) {
         executeAsAdministrator(administrator, connection -> {
             StaffRepository staff = new StaffRepository(connection);
             Member member = staff.find(personId).orElseThrow(() -> new NotFound("person", personId));
-            List<Position> available = chartOf(member.account().organisation(), new OrgChartRepository(connection), staff)
+            List<Position> available = chartOf(
+                            member.account().organisation(), new OrgChartRepository(connection), staff)
                     .positions();
             if (!position.isEmpty() && available.stream().map(Position::code).noneMatch(position::equals)) {
                 throw new NotFound("position", position);
             }
             staff.assignPosition(personId, position, onDuty);
-            return transactions.newTransition("placed")
+            return transactions
+                    .newTransition("placed")
                     .withCommitment("person", personId)
                     .withCommitment("position", position)
                     .withCommitment("onDuty", String.valueOf(onDuty));

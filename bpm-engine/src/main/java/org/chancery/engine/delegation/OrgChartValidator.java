@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.OrganisationService.Department;
-import org.chancery.engine.OrganisationService.Position;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
+import org.chancery.engine.OrganisationService.Department;
+import org.chancery.engine.OrganisationService.Position;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.organisation.OrgChartRepository;
 
@@ -27,12 +27,21 @@ final class OrgChartValidator {
 
     void validate(Department department) {
         validateCommonFields(department.code(), department.name(), department.jurisdictions());
-        require(department.organisation().matches(StaffEnrolmentService.GROUP_PATTERN), "organisation", "field.chart-code");
+        require(
+                department.organisation().matches(StaffEnrolmentService.GROUP_PATTERN),
+                "organisation",
+                "field.chart-code");
         List<Position> positions = chart.positions().stream()
                 .filter(position -> position.department().equals(department.code()))
                 .toList();
-        require(positions.stream().allMatch(candidate -> hasGroupsOf(candidate, department)), "organisation", "field.chart-groups");
-        require(positions.stream().allMatch(candidate -> isWithin(candidate, department)), "jurisdictions", "field.chart-within");
+        require(
+                positions.stream().allMatch(candidate -> hasGroupsOf(candidate, department)),
+                "organisation",
+                "field.chart-groups");
+        require(
+                positions.stream().allMatch(candidate -> isWithin(candidate, department)),
+                "jurisdictions",
+                "field.chart-within");
         throwIfInvalid();
     }
 
@@ -55,7 +64,10 @@ final class OrgChartValidator {
         require(code.matches(StaffEnrolmentService.GROUP_PATTERN), "code", "field.chart-code");
         boolean plain = name.chars().noneMatch(Character::isISOControl);
         require(plain && !name.isBlank() && name.length() <= MAX_NAME_LENGTH, "name", "field.chart-name");
-        require(areValidCodes(jurisdictions, ShardRegistry.JURISDICTION_PATTERN), "jurisdictions", "field.chart-jurisdictions");
+        require(
+                areValidCodes(jurisdictions, ShardRegistry.JURISDICTION_PATTERN),
+                "jurisdictions",
+                "field.chart-jurisdictions");
     }
 
     private static boolean areValidCodes(Set<String> codes, String pattern) {

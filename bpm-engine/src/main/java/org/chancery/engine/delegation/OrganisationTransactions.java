@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.task.TaskAuthorizationSession;
 
@@ -37,7 +37,8 @@ record OrganisationTransactions(TransactionRunner transactions, ShardContext sha
             throw new NotPermitted("shards.organisation-in-main", Map.of());
         }
         return transactions.run(connection -> {
-            Jdbc.query(connection, "select VALUE_ from CH_COUNTER where NAME_ = ? for update", row -> row.getLong(1), "");
+            Jdbc.query(
+                    connection, "select VALUE_ from CH_COUNTER where NAME_ = ? for update", row -> row.getLong(1), "");
             return command.apply(connection);
         });
     }

@@ -7,11 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.organisation.StaffRepository;
+import org.chancery.engine.persistence.CaseEventRecorder;
 
 /** Synchronises the staff list with the accounts. The public record contains only a count. */
 record StaffEnrolmentService(OrganisationTransactions transactions) {
@@ -23,7 +21,8 @@ record StaffEnrolmentService(OrganisationTransactions transactions) {
         transactions.runExclusively(connection -> {
             int changed = write(connection, people);
             if (changed > 0) {
-                CaseEventRecorder.annotate(connection, transactions.newTransition("enrolled").with("count", changed));
+                CaseEventRecorder.annotate(
+                        connection, transactions.newTransition("enrolled").with("count", changed));
             }
             return changed;
         });

@@ -11,14 +11,14 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.OrganisationService;
-import org.chancery.engine.OrganisationService.SubstitutionTerms;
-import org.chancery.engine.OrganisationService.Member;
-import org.chancery.engine.OrganisationService.Substitution;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.OrganisationService;
+import org.chancery.engine.OrganisationService.Member;
+import org.chancery.engine.OrganisationService.Substitution;
+import org.chancery.engine.OrganisationService.SubstitutionTerms;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.organisation.SubstitutionRepository;
@@ -43,7 +43,8 @@ record SubstitutionService(OrganisationTransactions transactions, DefaultModelSe
             repository.findEndingAfter(terms.from()).forEach(other -> requireNoConflict(terms, other.terms()));
             String id = UUID.randomUUID().toString();
             repository.insert(new Substitution(id, terms, actor.personId()));
-            return transactions.newTransition("substitution-set")
+            return transactions
+                    .newTransition("substitution-set")
                     .with("substitution", id)
                     .withCommitment("absent", terms.absent())
                     .withCommitment("deputy", terms.deputy())
@@ -59,10 +60,13 @@ record SubstitutionService(OrganisationTransactions transactions, DefaultModelSe
 
     private SubstitutionTerms normalizePeriod(SubstitutionTerms requested) {
         Instant from = Collections.max(List.of(requested.from(), clock.instant()));
-        if (!requested.until().isAfter(from) || requested.until().isAfter(from.plus(Duration.ofDays(OrganisationService.MAX_SUBSTITUTION_DAYS)))) {
-            throw new InvalidInput(List.of(new Problem("until", "field.period", Map.of("max", OrganisationService.MAX_SUBSTITUTION_DAYS))));
+        if (!requested.until().isAfter(from)
+                || requested.until().isAfter(from.plus(Duration.ofDays(OrganisationService.MAX_SUBSTITUTION_DAYS)))) {
+            throw new InvalidInput(List.of(
+                    new Problem("until", "field.period", Map.of("max", OrganisationService.MAX_SUBSTITUTION_DAYS))));
         }
-        return new SubstitutionTerms(requested.absent(), requested.deputy(), from, requested.until(), Set.copyOf(requested.services()));
+        return new SubstitutionTerms(
+                requested.absent(), requested.deputy(), from, requested.until(), Set.copyOf(requested.services()));
     }
 
     /** @param other a substitution that ends after this one starts */
@@ -87,7 +91,8 @@ record SubstitutionService(OrganisationTransactions transactions, DefaultModelSe
     void endSubstitution(Actor actor, String id) {
         transactions.record(actor, connection -> {
             SubstitutionRepository repository = new SubstitutionRepository(connection);
-            SubstitutionTerms terms = repository.find(id)
+            SubstitutionTerms terms = repository
+                    .find(id)
                     .filter(isAccessibleTo(actor, new StaffRepository(connection)))
                     .orElseThrow(() -> new NotFound("substitution", id))
                     .terms();

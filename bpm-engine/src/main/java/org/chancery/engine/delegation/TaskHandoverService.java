@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Actor;
-import org.chancery.engine.OrganisationService.TaskPermissions;
-import org.chancery.engine.OrganisationService.Member;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.OrganisationService.Member;
+import org.chancery.engine.OrganisationService.TaskPermissions;
 import org.chancery.engine.organisation.StaffRepository;
-import org.chancery.engine.task.TaskAuthorizationSession;
+import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.task.DefaultUserTaskService;
+import org.chancery.engine.task.TaskAuthorizationSession;
 import org.chancery.engine.task.UserTaskPermissions;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
@@ -54,7 +54,8 @@ record TaskHandoverService(DefaultUserTaskService tasks) {
         if (to.equals(task.getAssignee())) {
             return false;
         }
-        Optional<NotPermitted> rejection = TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).find(to))
+        Optional<NotPermitted> rejection = TaskAuthorizationSession.queryOrganisation(
+                        connection, main -> new StaffRepository(main).find(to))
                 .map(rights::validateAssignee)
                 .orElseGet(() -> Optional.of(new NotPermitted("task.colleague-unknown", Map.of())));
         if (rejection.isPresent()) {
@@ -70,7 +71,8 @@ record TaskHandoverService(DefaultUserTaskService tasks) {
             if (!canAssign(rights) && !canDelegate(rights)) {
                 return List.of();
             }
-            return TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).findAll()).stream()
+            return TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).findAll())
+                    .stream()
                     .filter(member -> rights.validateAssignee(member).isEmpty())
                     .map(Member::personId)
                     .filter(person -> !person.equals(task.getAssignee()))
@@ -86,7 +88,8 @@ record TaskHandoverService(DefaultUserTaskService tasks) {
             }
             return new TaskPermissions(
                     rights.isAssignee(),
-                    Optional.of(rights.requireWorkScope().personId()).filter(person -> !person.equals(actor.personId())),
+                    Optional.of(rights.requireWorkScope().personId())
+                            .filter(person -> !person.equals(actor.personId())),
                     !rights.canClaim(),
                     canAssign(rights),
                     canDelegate(rights));
@@ -100,6 +103,8 @@ record TaskHandoverService(DefaultUserTaskService tasks) {
     }
 
     private static boolean canDelegate(UserTaskPermissions rights) {
-        return rights.isAssignee() && rights.canSee() && !rights.assignment().groups().isEmpty();
+        return rights.isAssignee()
+                && rights.canSee()
+                && !rights.assignment().groups().isEmpty();
     }
 }

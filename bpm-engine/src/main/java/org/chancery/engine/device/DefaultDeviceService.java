@@ -21,13 +21,13 @@ import org.chancery.engine.CityServices;
 import org.chancery.engine.DeviceService;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.device.DeviceRepository.Row;
-import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.hash.Sha256;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** Implements the device service. Its transitions have no case and contain a device count and a hash of the ids. */
@@ -64,7 +64,8 @@ public final class DefaultDeviceService implements DeviceService {
             Instant now = clock.instant();
             int renewed = 0;
             for (String id : sortedIds) {
-                int previousKeys = repository.find(id).map(row -> row.device().keys()).orElse(0);
+                int previousKeys =
+                        repository.find(id).map(row -> row.device().keys()).orElse(0);
                 Device device = new Device(id, gateway, previousKeys + 1, false, actor.personId(), now);
                 repository.save(new Row(device, ticketHash, change), previousKeys > 0);
                 renewed += previousKeys > 0 ? 1 : 0;
@@ -79,8 +80,9 @@ public final class DefaultDeviceService implements DeviceService {
         requireRole(actor, "devices.administrators-only", Role.ADMINISTRATOR);
         Map<String, String> keys = new LinkedHashMap<>();
         toCredentials(read(repository -> repository.findByTicketHash(ticketHash(actor, ticket))))
-                .forEach(credential ->
-                        credential.key().ifPresent(key -> keys.put(credential.device().id(), key)));
+                .forEach(credential -> credential
+                        .key()
+                        .ifPresent(key -> keys.put(credential.device().id(), key)));
         return keys;
     }
 
@@ -97,7 +99,8 @@ public final class DefaultDeviceService implements DeviceService {
                     .filter(device -> !device.revoked())
                     .toList();
             for (Device previous : active) {
-                Device now = new Device(previous.id(), previous.gateway(), previous.keys(), true, actor.personId(), clock.instant());
+                Device now = new Device(
+                        previous.id(), previous.gateway(), previous.keys(), true, actor.personId(), clock.instant());
                 repository.save(new Row(now, "", change), true);
             }
             if (!active.isEmpty()) {
@@ -113,13 +116,16 @@ public final class DefaultDeviceService implements DeviceService {
     @Override
     public Optional<Device> find(Actor actor, String id) {
         requireReadAccess(actor);
-        return ID.matcher(id).matches() ? read(repository -> repository.find(id)).map(Row::device) : Optional.empty();
+        return ID.matcher(id).matches()
+                ? read(repository -> repository.find(id)).map(Row::device)
+                : Optional.empty();
     }
 
     @Override
     public List<Device> search(Actor actor, String text, int first, int count) {
         requireReadAccess(actor);
-        return read(repository -> repository.search(text, Math.max(0, first), Math.clamp(count, 1, MAX_RESULTS))).stream()
+        return read(repository -> repository.search(text, Math.max(0, first), Math.clamp(count, 1, MAX_RESULTS)))
+                .stream()
                 .map(Row::device)
                 .toList();
     }
@@ -158,7 +164,8 @@ public final class DefaultDeviceService implements DeviceService {
 
     private static String deriveKey(byte[] root, Row row) {
         Device device = row.device();
-        return HexFormat.of().formatHex(Sha256.hmac(root, device.id() + "\0" + device.keys() + "\0" + row.ticketHash()));
+        return HexFormat.of()
+                .formatHex(Sha256.hmac(root, device.id() + "\0" + device.keys() + "\0" + row.ticketHash()));
     }
 
     private static String ticketHash(Actor actor, String ticket) {

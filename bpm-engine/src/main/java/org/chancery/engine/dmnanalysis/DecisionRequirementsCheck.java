@@ -36,7 +36,8 @@ final class DecisionRequirementsCheck {
         }
     }
 
-    private void reportMissing(Element decision, String requirement, String reference, String kind, DecisionFindingCollector report) {
+    private void reportMissing(
+            Element decision, String requirement, String reference, String kind, DecisionFindingCollector report) {
         Set<String> present = ids.computeIfAbsent(
                 kind,
                 name -> DmnDom.children(definitions, name).stream()

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.ModelCheckService.Result;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ModelCheckService.Result;
 import org.w3c.dom.Element;
 
 /**
@@ -46,7 +46,8 @@ public final class DecisionTableChecker {
     private void checkLogic(Element decision, DecisionFindingCollector report) {
         DecisionTableParser parser = new DecisionTableParser(cells, budget, report);
         Optional<Element> table = DmnDom.child(decision, "decisionTable");
-        String formula = DmnDom.child(decision, "literalExpression").map(DmnDom::text).orElse("");
+        String formula =
+                DmnDom.child(decision, "literalExpression").map(DmnDom::text).orElse("");
         if (table.isPresent()) {
             analyse(parser.parse(table.get()), report);
         } else if (formula.isEmpty()) {
@@ -64,8 +65,8 @@ public final class DecisionTableChecker {
         }
         DecisionInputSpace space = new DecisionInputSpace(table, budget);
         space.mixedTypeColumns().forEach(column -> report.warning("", "table.mixed", Map.of("column", column.label())));
-        boolean known =
-                table.allowed().stream().allMatch(cell -> cell instanceof ParsedCell.Blank || cell instanceof ParsedCell.UnaryTests);
+        boolean known = table.allowed().stream()
+                .allMatch(cell -> cell instanceof ParsedCell.Blank || cell instanceof ParsedCell.UnaryTests);
         HitPolicyAnalyzer analyzer = new HitPolicyAnalyzer(table, space, budget, report);
         analyzer.reportOverlaps(areIndependent(space.columns(), report) && known);
         analyzer.reportGaps();

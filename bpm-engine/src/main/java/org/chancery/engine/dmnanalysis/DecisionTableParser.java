@@ -33,7 +33,8 @@ final class DecisionTableParser {
         List<ParsedCell> allowed = inputs.stream().map(this::parseAllowedValues).toList();
         List<DmnColumn> outputs =
                 DmnDom.children(table, "output").stream().map(this::parseOutput).toList();
-        List<ParsedCell> results = outputs.stream().map(this::parseAllowedValues).toList();
+        List<ParsedCell> results =
+                outputs.stream().map(this::parseAllowedValues).toList();
         List<ParsedRule> rows = new ArrayList<>();
         int number = 0;
         for (Element rule : DmnDom.children(table, "rule")) {
@@ -77,7 +78,8 @@ final class DecisionTableParser {
         if (allowed instanceof ParsedCell.AlwaysTrue) {
             return new ParsedCell.Blank(); // "true, false" is harmless here: the engine never evaluates allowed values
         }
-        if (allowed instanceof ParsedCell.Invalid || findTypeMismatch(allowed, column).isPresent()) {
+        if (allowed instanceof ParsedCell.Invalid
+                || findTypeMismatch(allowed, column).isPresent()) {
             report.error("", "table.allowed", Map.of("column", column.label(), "text", column.allowed()));
             return new ParsedCell.Invalid();
         }
@@ -105,14 +107,15 @@ final class DecisionTableParser {
                 "text", text,
                 "type", column.type(),
                 "allowed", column.allowed());
-        Optional<FeelConstant> mismatch = findTypeMismatch(cell, column).filter(value -> !output || !isDateTimeString(value, column));
+        Optional<FeelConstant> mismatch =
+                findTypeMismatch(cell, column).filter(value -> !output || !isDateTimeString(value, column));
         if (cell instanceof ParsedCell.Invalid) {
             report.error(row.id(), "table.feel", details);
         } else if (cell instanceof ParsedCell.AlwaysTrue) {
             report.error(row.id(), "table.misread", details);
         } else if (mismatch.isPresent()) {
-            boolean day =
-                    mismatch.get().kind() == FeelConstant.Kind.DATE && column.type().equals("date");
+            boolean day = mismatch.get().kind() == FeelConstant.Kind.DATE
+                    && column.type().equals("date");
             report.error(row.id(), day ? "table.date" : "table.type", details);
             return new ParsedCell.Invalid();
         } else if (output && column.isIntegral() && !cell.constants().allMatch(FeelConstant::isInteger)) {
@@ -146,6 +149,7 @@ final class DecisionTableParser {
         return tests.intervals().stream()
                 .filter(ParsedCell.Interval::literal)
                 .map(interval -> interval.low().orElseThrow())
-                .anyMatch(value -> allowedTests.negated() == allowedTests.intervals().stream().anyMatch(interval -> interval.contains(value)));
+                .anyMatch(value -> allowedTests.negated()
+                        == allowedTests.intervals().stream().anyMatch(interval -> interval.contains(value)));
     }
 }

@@ -37,8 +37,8 @@ import org.camunda.feel.syntaxtree.InputLessThan;
 import org.camunda.feel.syntaxtree.Not;
 import org.camunda.feel.syntaxtree.Ref;
 import org.camunda.feel.syntaxtree.UnaryTestExpression;
-import org.chancery.engine.gate.FeelTokens;
 import org.chancery.engine.dmnanalysis.ParsedCell.Interval;
+import org.chancery.engine.gate.FeelTokens;
 
 /** Parses cells with the engine's own FEEL parser, so both interpret them identically. Nothing is evaluated. */
 final class FeelCellParser {
@@ -64,12 +64,14 @@ final class FeelCellParser {
     ParsedCell parseTests(String text) {
         return text.equals("-")
                 ? new ParsedCell.Blank()
-                : tests.computeIfAbsent(text, source -> parse(source, FEEL::parseUnaryTests, FeelCellParser::toUnaryTests));
+                : tests.computeIfAbsent(
+                        text, source -> parse(source, FEEL::parseUnaryTests, FeelCellParser::toUnaryTests));
     }
 
     /** Parses an output entry, input expression or literal expression. */
     ParsedCell parseExpression(String text) {
-        return expressions.computeIfAbsent(text, source -> parse(source, FEEL::parseExpression, FeelCellParser::toOutput));
+        return expressions.computeIfAbsent(
+                text, source -> parse(source, FEEL::parseExpression, FeelCellParser::toOutput));
     }
 
     private ParsedCell parse(String text, Function<String, ParseResult> parser, Function<Exp, ParsedCell> converter) {
@@ -82,7 +84,9 @@ final class FeelCellParser {
         budget.spend((long) estimateCost(text));
         try {
             ParseResult parsed = parser.apply(text);
-            return parsed.isSuccess() ? converter.apply(parsed.parsedExpression().expression()) : new ParsedCell.Invalid();
+            return parsed.isSuccess()
+                    ? converter.apply(parsed.parsedExpression().expression())
+                    : new ParsedCell.Invalid();
         } catch (StackOverflowError nestedWithoutBrackets) {
             return new ParsedCell.TooComplex();
         }
@@ -169,11 +173,13 @@ final class FeelCellParser {
                     case ConstNumber number -> FeelConstant.of(FeelConstant.Kind.NUMBER, decimal(number));
                     case ArithmeticNegation minus
                     when minus.x() instanceof ConstNumber number ->
-                        FeelConstant.of(FeelConstant.Kind.NUMBER, decimal(number).negate());
+                        FeelConstant.of(
+                                FeelConstant.Kind.NUMBER, decimal(number).negate());
                     case ConstString string -> FeelConstant.of(string.value());
                     case ConstBool truth -> FeelConstant.of(truth.value());
                     case ConstDate day when isSupportedYear(day.value().getYear()) -> FeelConstant.of(day.value());
-                    case ConstLocalDateTime at when isSupportedYear(at.value().getYear()) -> FeelConstant.of(at.value());
+                    case ConstLocalDateTime at
+                    when isSupportedYear(at.value().getYear()) -> FeelConstant.of(at.value());
                     default -> null;
                 });
     }
@@ -199,7 +205,8 @@ final class FeelCellParser {
             case Iterable<?> several ->
                 CollectionConverters.asJava(several.iterator()).forEachRemaining(one -> collectNames(one, names));
             case Product composed ->
-                CollectionConverters.asJava(composed.productIterator()).forEachRemaining(one -> collectNames(one, names));
+                CollectionConverters.asJava(composed.productIterator())
+                        .forEachRemaining(one -> collectNames(one, names));
             default -> {}
         }
     }

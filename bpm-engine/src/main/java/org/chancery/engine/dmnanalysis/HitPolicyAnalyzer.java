@@ -21,7 +21,11 @@ final class HitPolicyAnalyzer {
     private final List<InputRegion> definiteMatches;
     private final List<InputRegion> possibleMatches;
 
-    HitPolicyAnalyzer(ParsedDecisionTable table, DecisionInputSpace space, DmnAnalysisBudget budget, DecisionFindingCollector report) {
+    HitPolicyAnalyzer(
+            ParsedDecisionTable table,
+            DecisionInputSpace space,
+            DmnAnalysisBudget budget,
+            DecisionFindingCollector report) {
         this.table = table;
         this.rows = table.rules();
         this.space = space;
@@ -44,7 +48,8 @@ final class HitPolicyAnalyzer {
         for (int row = 0; row < rows.size(); row++) {
             Optional<Map<String, Object>> possibleOverlap = Optional.empty();
             for (int earlier = 0; earlier < row; earlier++) {
-                if (!definiteMatches.get(row).intersects(definiteMatches.get(earlier), budget) || (!unique && outputsEqual(row, earlier))) {
+                if (!definiteMatches.get(row).intersects(definiteMatches.get(earlier), budget)
+                        || (!unique && outputsEqual(row, earlier))) {
                     continue;
                 }
                 if (independent && (unique || outputsDiffer(row, earlier))) {
@@ -101,7 +106,8 @@ final class HitPolicyAnalyzer {
                 .filter(other -> definiteMatches.get(other).intersects(box, budget))
                 .boxed()
                 .toList();
-        if (!DecisionGapFinder.find(box, others.stream().map(definiteMatches::get).toList(), 1, budget)
+        if (!DecisionGapFinder.find(
+                        box, others.stream().map(definiteMatches::get).toList(), 1, budget)
                 .isEmpty()) {
             return List.of();
         }
@@ -174,6 +180,8 @@ final class HitPolicyAnalyzer {
     }
 
     private String formatNumbers(List<Integer> indexes) {
-        return indexes.stream().map(row -> String.valueOf(rows.get(row).number())).collect(Collectors.joining(", "));
+        return indexes.stream()
+                .map(row -> String.valueOf(rows.get(row).number()))
+                .collect(Collectors.joining(", "));
     }
 }

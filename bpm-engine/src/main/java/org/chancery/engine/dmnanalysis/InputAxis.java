@@ -28,7 +28,8 @@ final class InputAxis {
     InputAxis(Kind kind, boolean integral, List<ParsedCell.UnaryTests> cells) {
         NavigableSet<FeelConstant> constants =
                 cells.stream().flatMap(ParsedCell::constants).collect(Collectors.toCollection(TreeSet::new));
-        boolean ordered = cells.stream().flatMap(cell -> cell.intervals().stream()).anyMatch(span -> !span.literal());
+        boolean ordered =
+                cells.stream().flatMap(cell -> cell.intervals().stream()).anyMatch(span -> !span.literal());
         this.withNull = cells.stream().anyMatch(ParsedCell.UnaryTests::includesNull);
         this.values = List.copyOf(
                 switch (kind) {
@@ -102,7 +103,8 @@ final class InputAxis {
     }
 
     /** Prefers integers as representatives, since they make clearer examples. */
-    private static NavigableSet<FeelConstant> numbers(Kind kind, boolean integral, NavigableSet<FeelConstant> constants) {
+    private static NavigableSet<FeelConstant> numbers(
+            Kind kind, boolean integral, NavigableSet<FeelConstant> constants) {
         NavigableSet<FeelConstant> all = new TreeSet<>(constants);
         BigDecimal least =
                 constants.isEmpty() ? BigDecimal.ONE : constants.first().number();

@@ -25,7 +25,8 @@ sealed interface ParsedCell {
 
         @Override
         public Stream<FeelConstant> constants() {
-            return intervals.stream().flatMap(interval -> Stream.concat(interval.low().stream(), interval.high().stream()));
+            return intervals.stream()
+                    .flatMap(interval -> Stream.concat(interval.low().stream(), interval.high().stream()));
         }
 
         /** An ordering comparison with {@code null} is neither true nor false, and neither is its negation. */
@@ -54,7 +55,12 @@ sealed interface ParsedCell {
      *
      * @param literal whether it was written as a single value
      */
-    record Interval(Optional<FeelConstant> low, boolean lowInclusive, Optional<FeelConstant> high, boolean highInclusive, boolean literal) {
+    record Interval(
+            Optional<FeelConstant> low,
+            boolean lowInclusive,
+            Optional<FeelConstant> high,
+            boolean highInclusive,
+            boolean literal) {
 
         static Interval of(FeelConstant value) {
             return new Interval(Optional.of(value), true, Optional.of(value), true, true);
@@ -70,7 +76,8 @@ sealed interface ParsedCell {
 
         boolean contains(FeelConstant value) {
             return Stream.concat(low.stream(), high.stream()).allMatch(end -> end.kind() == value.kind())
-                    && low.map(end -> value.compareTo(end) >= (lowInclusive ? 0 : 1)).orElse(true)
+                    && low.map(end -> value.compareTo(end) >= (lowInclusive ? 0 : 1))
+                            .orElse(true)
                     && high.map(end -> value.compareTo(end) <= (highInclusive ? 0 : -1))
                             .orElse(true);
         }

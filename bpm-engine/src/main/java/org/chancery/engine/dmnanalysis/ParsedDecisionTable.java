@@ -10,4 +10,9 @@ import java.util.List;
  * @param allowed the allowed values of each input
  * @param rules the rules that have a cell for every column
  */
-record ParsedDecisionTable(String hitPolicy, String aggregation, List<DmnColumn> inputs, List<ParsedCell> allowed, List<ParsedRule> rules) {}
+record ParsedDecisionTable(
+        String hitPolicy,
+        String aggregation,
+        List<DmnColumn> inputs,
+        List<ParsedCell> allowed,
+        List<ParsedRule> rules) {}

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.AlreadyDone;
-import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.DocumentService.Content;
 import org.chancery.engine.DocumentService.Document;
 import org.chancery.engine.DocumentService.State;
 import org.chancery.engine.DocumentService.Type;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.AlreadyDone;
+import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
@@ -25,14 +25,21 @@ import org.chancery.engine.persistence.CaseEventRecorder;
  * Stores the documents of cases. The applicant may open all of them. Staff may open their own organisation's documents,
  * and the applicant's if the {@link DocumentAccessPolicy} allows it. Other viewers may open none.
  */
-record CaseDocumentStore(DocumentContext context, DocumentAccessPolicy accessPolicy, DocumentContentStore contents, UploadValidator validator, UploadQuotaChecker quota) {
+record CaseDocumentStore(
+        DocumentContext context,
+        DocumentAccessPolicy accessPolicy,
+        DocumentContentStore contents,
+        UploadValidator validator,
+        UploadQuotaChecker quota) {
 
     private static final int SALT_BYTES = 16;
 
     List<Document> list(Connection connection, CaseViewer viewer, DataSubjectResolver parties) {
         List<DocumentRow> rows = DocumentRow.findByCase(connection, viewer.caseNumber());
         boolean canInspect = !rows.isEmpty() && accessPolicy.allows(viewer);
-        return rows.stream().map(row -> toDocument(viewer, canInspect, parties, row)).toList();
+        return rows.stream()
+                .map(row -> toDocument(viewer, canInspect, parties, row))
+                .toList();
     }
 
     static boolean canAttach(CaseViewer viewer) {
@@ -43,7 +50,8 @@ record CaseDocumentStore(DocumentContext context, DocumentAccessPolicy accessPol
         if (row.withdrawn()) {
             return row.toRedactedDocument(State.WITHDRAWN);
         }
-        if (!viewer.isApplicant() && !(row.isFromApplicant(viewer.file()) ? canInspect : row.isFromOrganisationOf(viewer))) {
+        if (!viewer.isApplicant()
+                && !(row.isFromApplicant(viewer.file()) ? canInspect : row.isFromOrganisationOf(viewer))) {
             return row.toRedactedDocument(State.HIDDEN);
         }
         return context.decrypt(encryptionContext(viewer.caseNumber(), row.id()), row.encryptedLabel())
@@ -63,7 +71,8 @@ record CaseDocumentStore(DocumentContext context, DocumentAccessPolicy accessPol
         UUID commandId = DocumentContext.commandId();
         String id = RecordId.format(commandId);
         Set<String> persons = context.transactions().run(connection -> {
-            CaseViewer author = requireCanAttach(connection, context.requireViewer(connection, actor, number), content.length);
+            CaseViewer author =
+                    requireCanAttach(connection, context.requireViewer(connection, actor, number), content.length);
             return context.parties(connection, author).subjectsForDocument(about, name);
         });
         Type type = validator.requireAllowedType(content);
@@ -74,8 +83,10 @@ record CaseDocumentStore(DocumentContext context, DocumentAccessPolicy accessPol
 
         byte[] salt = JointKey.randomBytes(SALT_BYTES);
         byte[] text = UploadTypeDetector.sanitizeName(name, type).getBytes(StandardCharsets.UTF_8);
-        byte[] label =
-                ByteBuffer.allocate(SALT_BYTES + text.length).put(salt).put(text).array();
+        byte[] label = ByteBuffer.allocate(SALT_BYTES + text.length)
+                .put(salt)
+                .put(text)
+                .array();
         DocumentRow row = new DocumentRow(
                 id,
                 address,
@@ -89,7 +100,8 @@ record CaseDocumentStore(DocumentContext context, DocumentAccessPolicy accessPol
                 context.clock().instant(),
                 false);
         context.runAs(actor, commandId, connection -> {
-            CaseViewer author = requireCanAttach(connection, context.lockCase(connection, actor, number), content.length);
+            CaseViewer author =
+                    requireCanAttach(connection, context.lockCase(connection, actor, number), content.length);
             rejectDuplicate(connection, number, row);
             row.insert(connection, number);
             recordTransition(connection, author.file(), "attached", row);
@@ -128,7 +140,8 @@ record CaseDocumentStore(DocumentContext context, DocumentAccessPolicy accessPol
                 .orElseThrow(() -> new NotPermitted("paper.not-shown", Map.of()));
         if (!JointKey.commitment(HexFormat.of().parseHex(document.salt()), bytes)
                 .equals(document.commitment())) {
-            throw new EngineException.Failed("the document " + id + " does not match the commitment in its record", null);
+            throw new EngineException.Failed(
+                    "the document " + id + " does not match the commitment in its record", null);
         }
         return new Content(document.name(), document.type(), bytes);
     }

@@ -3,8 +3,8 @@ package org.chancery.engine.documents;
 import java.util.Map;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.engine.persistence.CaseEntity;
 
 /**
  * A user and a case that they may see.

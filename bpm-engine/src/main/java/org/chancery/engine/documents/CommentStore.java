@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.DocumentService.Comment;
 import org.chancery.engine.DocumentService.Mention;
 import org.chancery.engine.DocumentService.State;
+import org.chancery.engine.EngineException.NotFound;
+import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
@@ -146,7 +146,8 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
                         context.clock().instant(),
                         number,
                         id);
-                Jdbc.update(connection, "delete from CH_MENTION where CASE_NUMBER_ = ? and COMMENT_ID_ = ?", number, id);
+                Jdbc.update(
+                        connection, "delete from CH_MENTION where CASE_NUMBER_ = ? and COMMENT_ID_ = ?", number, id);
                 context.recordWithoutCase(connection, "comment-withdrawn");
             }
         });
@@ -159,7 +160,8 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
                 connection,
                 "select c.*, m.UNREAD_ from CH_MENTION m"
                         + " join CH_COMMENT c on c.CASE_NUMBER_ = m.CASE_NUMBER_ and c.ID_ = m.COMMENT_ID_"
-                        + " where m.PERSON_ID_ = ? and m.UNREAD_ = ? order by m.AT_ desc limit " + DocumentService.MAX_MENTIONS,
+                        + " where m.PERSON_ID_ = ? and m.UNREAD_ = ? order by m.AT_ desc limit "
+                        + DocumentService.MAX_MENTIONS,
                 row -> new Found(row.getString("CASE_NUMBER_"), mapComment(row)),
                 actor.personId(),
                 unread ? 1 : 0);

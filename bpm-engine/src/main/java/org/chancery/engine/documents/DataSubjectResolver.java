@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.DocumentService.Party;
-import org.chancery.engine.persistence.CaseSubjectIds;
-import org.chancery.engine.persistence.PersonalFieldRepository;
-import org.chancery.engine.persistence.PersonalFieldRepository.DecryptedRow;
+import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.persistence.CaseSubjectIds;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.persistence.PersonalFieldRepository.DecryptedRow;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -104,7 +104,8 @@ final class DataSubjectResolver {
         }
         about.forEach(party -> persons.addAll(byParty.get(party)));
         others.forEach((person, fields) -> {
-            if (PersonalValueMatcher.containsAny(text, fields.stream().filter(searched).toList())) {
+            if (PersonalValueMatcher.containsAny(
+                    text, fields.stream().filter(searched).toList())) {
                 persons.add(person);
             }
         });
@@ -129,7 +130,8 @@ final class DataSubjectResolver {
     private Party toParty(DecryptedRow first) {
         String name = first.field();
         String field = PersonalFieldRepository.fieldKey(name);
-        String position = PersonalFieldRepository.isEntry(name) ? " " + (PersonalFieldRepository.entryIndex(name) + 1) : "";
+        String position =
+                PersonalFieldRepository.isEntry(name) ? " " + (PersonalFieldRepository.entryIndex(name) + 1) : "";
         Map<String, String> labels = new HashMap<>();
         for (String language : List.of("zh-CN", "en")) {
             Map<String, String> texts = models.texts(viewer.file().definitionId(), language);
@@ -138,7 +140,9 @@ final class DataSubjectResolver {
         return new Party(
                 name,
                 labels,
-                viewer.visibility().canReadPersonal(name) ? PersonalValueMatcher.values(first).findFirst().orElse("") : "");
+                viewer.visibility().canReadPersonal(name)
+                        ? PersonalValueMatcher.values(first).findFirst().orElse("")
+                        : "");
     }
 
     /** Returns the ids that subjects added by later task forms will get. */
@@ -164,8 +168,8 @@ final class DataSubjectResolver {
     private int nextPosition(String list) {
         return storedFields.stream()
                 .map(DecryptedRow::field)
-                .filter(name ->
-                        PersonalFieldRepository.isEntry(name) && PersonalFieldRepository.fieldKey(name).equals(list))
+                .filter(name -> PersonalFieldRepository.isEntry(name)
+                        && PersonalFieldRepository.fieldKey(name).equals(list))
                 .mapToInt(name -> PersonalFieldRepository.entryIndex(name) + 1)
                 .max()
                 .orElse(0);

@@ -8,13 +8,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DocumentPolicy;
-import org.chancery.engine.EngineConfig;
 import org.chancery.engine.DocumentService;
+import org.chancery.engine.EngineConfig;
 import org.chancery.engine.UserTaskService;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
@@ -42,8 +42,10 @@ public final class DefaultDocumentService implements DocumentService {
         this.transactions = transactions;
         this.context = new DocumentContext(transactions, rights, keys, models, config.clock());
         DocumentPolicy rules = config.documents();
-        WriteRateLimiter draftLimiter = new WriteRateLimiter(config.clock(), rules.quota().draftsPerHour());
-        WriteRateLimiter commentLimiter = new WriteRateLimiter(config.clock(), rules.quota().commentsPerHour());
+        WriteRateLimiter draftLimiter =
+                new WriteRateLimiter(config.clock(), rules.quota().draftsPerHour());
+        WriteRateLimiter commentLimiter =
+                new WriteRateLimiter(config.clock(), rules.quota().commentsPerHour());
         this.drafts = new TaskDraftStore(context, tasks, models.files(), draftLimiter);
         this.documents = new CaseDocumentStore(
                 context,
@@ -70,7 +72,8 @@ public final class DefaultDocumentService implements DocumentService {
         return transactions.run(connection -> {
             CaseViewer viewer = context.requireViewer(connection, actor, caseNumber);
             Optional<InternalNotes> internal = viewer.staff()
-                    ? Optional.of(new InternalNotes(statuses.get(connection, viewer), comments.list(connection, viewer)))
+                    ? Optional.of(
+                            new InternalNotes(statuses.get(connection, viewer), comments.list(connection, viewer)))
                     : Optional.empty();
             DataSubjectResolver parties = context.parties(connection, viewer);
             return new DocumentSet(

@@ -29,7 +29,9 @@ record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files
         if (task.service().equals(RatingService.FOLLOW_UP)) {
             return true; // a follow-up has no application form to compare with
         }
-        List<String> personal = fields(caseDefinitionId, files.process(caseDefinitionId).startForm()).stream()
+        List<String> personal = fields(
+                        caseDefinitionId, files.process(caseDefinitionId).startForm())
+                .stream()
                 .filter(FormField::takesPersonal)
                 .map(FormField::key)
                 .toList();

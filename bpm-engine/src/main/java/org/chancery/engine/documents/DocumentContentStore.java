@@ -13,10 +13,10 @@ import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
@@ -24,7 +24,8 @@ import org.chancery.ledger.Ledger;
  * Stores document content by case and content address, in the ledger only. Each part is encrypted and placed in the
  * private part of a {@code content-kept} record without a case. {@code CH_CONTENT} maps parts to records.
  */
-record DocumentContentStore(DocumentContext context, Ledger ledger, Function<Leaf, Optional<PrivatePart>> privatePartReader) {
+record DocumentContentStore(
+        DocumentContext context, Ledger ledger, Function<Leaf, Optional<PrivatePart>> privatePartReader) {
 
     /** Bytes per record, so that other commands can interleave and no entry occupies a voter for long. */
     private static final int PART_BYTES = 1024 * 1024;
@@ -35,7 +36,8 @@ record DocumentContentStore(DocumentContext context, Ledger ledger, Function<Lea
     /** Stores the parts that the case does not have yet, which deduplicates files and resumes failed uploads. */
     void store(Actor actor, String number, String address, JointKey key, byte[] content) {
         for (int part = 0; part * PART_BYTES < content.length; part++) {
-            byte[] plain = Arrays.copyOfRange(content, part * PART_BYTES, Math.min(content.length, (part + 1) * PART_BYTES));
+            byte[] plain =
+                    Arrays.copyOfRange(content, part * PART_BYTES, Math.min(content.length, (part + 1) * PART_BYTES));
             store(actor, number, address, part, key.encrypt(encryptionContext(number, address, part), plain));
         }
     }
@@ -66,7 +68,8 @@ record DocumentContentStore(DocumentContext context, Ledger ledger, Function<Lea
         List<UUID> records = context.transactions().run(connection -> findRecordIds(connection, number, address));
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         for (int part = 0; part < records.size(); part++) {
-            Optional<byte[]> plain = context.decrypt(encryptionContext(number, address, part), readCiphertext(records.get(part)));
+            Optional<byte[]> plain =
+                    context.decrypt(encryptionContext(number, address, part), readCiphertext(records.get(part)));
             if (plain.isEmpty()) {
                 return Optional.empty();
             }

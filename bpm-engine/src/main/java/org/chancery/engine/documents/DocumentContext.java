@@ -9,24 +9,29 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.chancery.engine.Actor;
+import org.chancery.engine.DocumentService.State;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.DocumentService.State;
+import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseKeyProvider;
 import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.CommandIdContext;
-import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** Access control, encryption and recording shared by documents, comments and drafts. */
-record DocumentContext(TransactionRunner transactions, CaseAccessPolicy rights, SubjectKeyStore keys, DefaultModelService models, Clock clock) {
+record DocumentContext(
+        TransactionRunner transactions,
+        CaseAccessPolicy rights,
+        SubjectKeyStore keys,
+        DefaultModelService models,
+        Clock clock) {
 
     /** A case that the actor may not see is reported as not found. */
     CaseViewer requireViewer(Connection connection, Actor actor, String number) {
@@ -41,7 +46,8 @@ record DocumentContext(TransactionRunner transactions, CaseAccessPolicy rights, 
     }
 
     static boolean isStaff(Connection connection, Actor actor, CaseEntity file) {
-        return !actor.personId().equals(file.applicant()) && CaseAccessPolicy.isInvolved(actor, file, new CaseRepository(connection));
+        return !actor.personId().equals(file.applicant())
+                && CaseAccessPolicy.isInvolved(actor, file, new CaseRepository(connection));
     }
 
     /** Like {@link #requireViewer}, but also locks the case and its documents until the transaction ends. */
@@ -70,7 +76,8 @@ record DocumentContext(TransactionRunner transactions, CaseAccessPolicy rights, 
             return Optional.empty();
         }
         CaseKeyProvider caseKeys = new CaseKeyProvider(keys);
-        return Optional.of(new JointKey(caseKeys.allExist(notErased) ? caseKeys.requireExisting(notErased) : caseKeys.getOrCreate(notErased)));
+        return Optional.of(new JointKey(
+                caseKeys.allExist(notErased) ? caseKeys.requireExisting(notErased) : caseKeys.getOrCreate(notErased)));
     }
 
     Optional<byte[]> decrypt(String associatedData, byte[] ciphertext) {

@@ -3,11 +3,11 @@ package org.chancery.engine.documents;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
-import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.DocumentService.Document;
 import org.chancery.engine.DocumentService.Party;
 import org.chancery.engine.DocumentService.State;
 import org.chancery.engine.DocumentService.Type;
+import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.Jdbc;
 

@@ -61,7 +61,8 @@ final class PersonalValueMatcher {
     /** Sorts fields in the order of these keys, with unknown fields last and list entries by position. */
     static Comparator<DecryptedRow> formOrder(List<String> keys) {
         return Comparator.comparing(
-                        (DecryptedRow field) -> keys.indexOf(PersonalFieldRepository.fieldKey(field.field())), Integer::compareUnsigned)
+                        (DecryptedRow field) -> keys.indexOf(PersonalFieldRepository.fieldKey(field.field())),
+                        Integer::compareUnsigned)
                 .thenComparing(field -> field.field().length())
                 .thenComparing(DecryptedRow::field);
     }

@@ -16,19 +16,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.chancery.engine.Actor;
+import org.chancery.engine.DocumentService.Draft;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.DocumentService.Draft;
 import org.chancery.engine.UserTaskService;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseSubjectIds;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.PersonalFieldRepository;
-import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.CaseSubjectIds;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.task.UserTaskPermissions;
 import org.operaton.bpm.engine.OptimisticLockingException;
 
@@ -37,7 +37,8 @@ import org.operaton.bpm.engine.OptimisticLockingException;
  * key. Each value is encrypted for its data subject and also for the applicant, because the ledger retains every
  * draft's ciphertext and a subject who appears only in drafts cannot be selected for erasure.
  */
-record TaskDraftStore(DocumentContext context, UserTaskService tasks, DeploymentResourceCache files, WriteRateLimiter rateLimiter) {
+record TaskDraftStore(
+        DocumentContext context, UserTaskService tasks, DeploymentResourceCache files, WriteRateLimiter rateLimiter) {
 
     /** Enough for four lists of maximum length. */
     private static final int MAX_JSON_BYTES = 4 * FormInputValidator.MAX_LIST_LENGTH * 3;
@@ -67,7 +68,9 @@ record TaskDraftStore(DocumentContext context, UserTaskService tasks, Deployment
                 .run(connection -> subjectsByField(connection, requireAssigned(actor, taskId), values))
                 .forEach((field, persons) -> context.jointKey(persons).ifPresent(key -> {
                     accepted.put(field, values.get(field));
-                    encrypted.put(field, key.encrypt(encryptionContext(actor.personId(), taskId, field), toJson(values.get(field))));
+                    encrypted.put(
+                            field,
+                            key.encrypt(encryptionContext(actor.personId(), taskId, field), toJson(values.get(field))));
                 }));
         context.runAs(actor, DocumentContext.commandId(), connection -> {
             int revision = revision(connection, taskId);
@@ -86,14 +89,17 @@ record TaskDraftStore(DocumentContext context, UserTaskService tasks, Deployment
 
     private UserTaskService.Task requireAssigned(Actor actor, String taskId) {
         UserTaskService.Task task = tasks.open(actor, taskId).task();
-        if (UserTaskPermissions.of(taskId, actor).filter(UserTaskPermissions::isAssignee).isEmpty()) {
+        if (UserTaskPermissions.of(taskId, actor)
+                .filter(UserTaskPermissions::isAssignee)
+                .isEmpty()) {
             throw new NotPermitted("paper.holder-only", Map.of());
         }
         return task;
     }
 
     /** Returns the subjects whose keys encrypt each field. Omits read-only fields and those of erased subjects. */
-    private Map<String, Set<String>> subjectsByField(Connection connection, UserTaskService.Task task, Map<String, Object> values) {
+    private Map<String, Set<String>> subjectsByField(
+            Connection connection, UserTaskService.Task task, Map<String, Object> values) {
         CaseEntity file = new CaseRepository(connection)
                 .findByNumber(task.caseNumber())
                 .orElseThrow(() -> new NotFound("case", task.caseNumber()));
@@ -136,7 +142,8 @@ record TaskDraftStore(DocumentContext context, UserTaskService tasks, Deployment
         return Jdbc.query(
                         connection,
                         "select SEALED_, SAVED_AT_ from CH_DRAFT where TASK_ID_ = ? and PERSON_ID_ = ?",
-                        row -> new Draft(decrypt(person, taskId, row.getBytes(1)), Instant.ofEpochMilli(row.getLong(2))),
+                        row -> new Draft(
+                                decrypt(person, taskId, row.getBytes(1)), Instant.ofEpochMilli(row.getLong(2))),
                         taskId,
                         person)
                 .stream()
@@ -147,8 +154,10 @@ record TaskDraftStore(DocumentContext context, UserTaskService tasks, Deployment
     private Map<String, Object> decrypt(String person, String taskId, byte[] row) {
         Map<String, Object> values = new TreeMap<>();
         try {
-            for (Map.Entry<String, byte[]> field : JSON.readValue(row, CIPHERTEXT_MAP).entrySet()) {
-                Optional<byte[]> plain = context.decrypt(encryptionContext(person, taskId, field.getKey()), field.getValue());
+            for (Map.Entry<String, byte[]> field :
+                    JSON.readValue(row, CIPHERTEXT_MAP).entrySet()) {
+                Optional<byte[]> plain =
+                        context.decrypt(encryptionContext(person, taskId, field.getKey()), field.getValue());
                 if (plain.isPresent()) {
                     values.put(field.getKey(), JSON.readValue(plain.get(), Object.class));
                 }
@@ -175,7 +184,8 @@ record TaskDraftStore(DocumentContext context, UserTaskService tasks, Deployment
     }
 
     private static int revision(Connection connection, String taskId) {
-        return Jdbc.query(connection, "select REV_ from ACT_RU_TASK where ID_ = ?", row -> row.getInt(1), taskId).stream()
+        return Jdbc.query(connection, "select REV_ from ACT_RU_TASK where ID_ = ?", row -> row.getInt(1), taskId)
+                .stream()
                 .findFirst()
                 .orElse(0);
     }

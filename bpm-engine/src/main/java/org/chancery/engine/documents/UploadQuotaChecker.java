@@ -46,7 +46,8 @@ final class UploadQuotaChecker {
     /** @throws NotPermitted if the upload would exceed a quota */
     void check(Connection connection, CaseViewer author, int size) {
         long used = DocumentRow.findByCase(connection, author.caseNumber()).stream()
-                .filter(row -> row.isFromApplicant(author.file()) ? author.isApplicant() : row.isFromOrganisationOf(author))
+                .filter(row ->
+                        row.isFromApplicant(author.file()) ? author.isApplicant() : row.isFromOrganisationOf(author))
                 .count();
         if (used >= rules.maxPerCase()) {
             throw author.isApplicant()

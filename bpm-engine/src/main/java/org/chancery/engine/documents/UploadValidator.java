@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.chancery.engine.DocumentPolicy;
-import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.DocumentService.Type;
+import org.chancery.engine.EngineException.NotPermitted;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,10 +20,13 @@ record UploadValidator(DocumentPolicy rules) {
         if (content.length > rules.maxBytes()) {
             throw new NotPermitted("paper.too-large", Map.of("most", rules.maxBytes() / 1024));
         }
-        return UploadTypeDetector.detect(content).filter(rules.types()::contains).orElseThrow(() -> {
-            String allowed = rules.types().stream().sorted().map(Type::name).collect(Collectors.joining(", "));
-            return new NotPermitted("paper.wrong-type", Map.of("types", allowed));
-        });
+        return UploadTypeDetector.detect(content)
+                .filter(rules.types()::contains)
+                .orElseThrow(() -> {
+                    String allowed =
+                            rules.types().stream().sorted().map(Type::name).collect(Collectors.joining(", "));
+                    return new NotPermitted("paper.wrong-type", Map.of("types", allowed));
+                });
     }
 
     /**

@@ -33,8 +33,11 @@ final class WriteRateLimiter {
     synchronized void acquire(String person, int permits) {
         Instant now = clock.instant();
         Instant latest = now.plus(HOUR);
-        refilledAt.values().removeIf(at -> !at.isAfter(now) || at.isAfter(latest)); // later than that means the clock was set back
-        Instant then = refilledAt.getOrDefault(person, now)
+        refilledAt
+                .values()
+                .removeIf(at -> !at.isAfter(now) || at.isAfter(latest)); // later than that means the clock was set back
+        Instant then = refilledAt
+                .getOrDefault(person, now)
                 .plus(HOUR.multipliedBy(Math.min(permits, perHour)).dividedBy(perHour));
         if (then.isAfter(latest)) {
             long seconds = Duration.between(latest, then).minusNanos(1).toSeconds() + 1;

@@ -13,19 +13,19 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.CommandIdContext;
-import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.model.DefaultModelService;
 
 /**
  * Implements the draft service. Its transitions have no case and disclose only the draft id, because an office's plans
@@ -64,15 +64,26 @@ public record DefaultDraftService(
     @Override
     public String create(Actor actor, String service, String title, Map<String, String> files) {
         WorkbenchPermissions.requireWriteAccess(actor);
-        return createDraft(actor, DraftValidator.requireServiceKey(service), models.findCurrentVersion(service), title, ModelFiles.of(files));
+        return createDraft(
+                actor,
+                DraftValidator.requireServiceKey(service),
+                models.findCurrentVersion(service),
+                title,
+                ModelFiles.of(files));
     }
 
-    private String createDraft(Actor actor, String service, Optional<ModelRevisionRef.DeployedVersion> base, String title, ModelFiles files) {
+    private String createDraft(
+            Actor actor,
+            String service,
+            Optional<ModelRevisionRef.DeployedVersion> base,
+            String title,
+            ModelFiles files) {
         String validTitle = DraftValidator.requireText(title, MAX_NAME_LENGTH);
         DraftValidator.validateFiles(files);
         return executeWithId(actor, (connection, id) -> {
             DraftRepository drafts = new DraftRepository(connection);
-            DraftValidator.requireAtMost(drafts.findOpen().size() + 1, DraftValidator.MAX_OPEN_DRAFTS, "workbench.too-many-drafts");
+            DraftValidator.requireAtMost(
+                    drafts.findOpen().size() + 1, DraftValidator.MAX_OPEN_DRAFTS, "workbench.too-many-drafts");
             Instant now = clock.instant();
             drafts.insert(new Draft(id, service, validTitle, base, State.OPEN, actor.personId(), 1, now));
             List<String> all = DraftRevisionRepository.changedFiles(NO_FILES, files);
@@ -83,7 +94,8 @@ public record DefaultDraftService(
     }
 
     @Override
-    public void save(Actor actor, ModelRevisionRef.DraftRevision after, Map<String, String> written, Set<String> removed) {
+    public void save(
+            Actor actor, ModelRevisionRef.DraftRevision after, Map<String, String> written, Set<String> removed) {
         write(actor, connection -> {
             Draft draft = lockAsEditor(connection, actor, after.draft());
             if (draft.revision() != after.revision()) {
@@ -126,7 +138,8 @@ public record DefaultDraftService(
     public void nameRevision(Actor actor, ModelRevisionRef.DraftRevision revision, String name) {
         write(actor, connection -> {
             lockAsEditor(connection, actor, revision.draft());
-            new DraftRevisionRepository(connection).setName(revision, DraftValidator.requireText(name, MAX_NAME_LENGTH));
+            new DraftRevisionRepository(connection)
+                    .setName(revision, DraftValidator.requireText(name, MAX_NAME_LENGTH));
             record(connection, transition("model-draft-named", revision.draft()).with("revision", revision.revision()));
         });
     }
@@ -158,7 +171,10 @@ public record DefaultDraftService(
         DraftValidator.requireAtMost(element.length(), DraftValidator.MAX_ID_LENGTH, "workbench.text-length");
         return executeWithId(actor, (connection, id) -> {
             Draft open = new DraftRepository(connection).lockOpen(draft);
-            if (!new DraftRevisionRepository(connection).files(open.latestRevision()).texts().containsKey(file)) {
+            if (!new DraftRevisionRepository(connection)
+                    .files(open.latestRevision())
+                    .texts()
+                    .containsKey(file)) {
                 throw new NotFound("file", file);
             }
             DraftCommentRepository comments = new DraftCommentRepository(connection, draft);

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.DraftService.Draft;
 import org.chancery.engine.DraftService.State;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.persistence.Jdbc;
 
 /** Accesses drafts within one transaction. */
@@ -47,7 +47,10 @@ public record DraftRepository(Connection connection) {
     }
 
     List<Draft> findOpen() {
-        return Jdbc.query(connection, SELECT_ALL + "where STATE_ = 'OPEN' order by CHANGED_AT_ desc, ID_", DraftRepository::mapRow);
+        return Jdbc.query(
+                connection,
+                SELECT_ALL + "where STATE_ = 'OPEN' order by CHANGED_AT_ desc, ID_",
+                DraftRepository::mapRow);
     }
 
     List<Draft> findClosed() {

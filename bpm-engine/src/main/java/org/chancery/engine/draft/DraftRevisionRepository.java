@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.chancery.engine.DraftService.Revision;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.persistence.Jdbc;
 
 /** Accesses draft revisions within one transaction. Each stores only the files that it changed. */

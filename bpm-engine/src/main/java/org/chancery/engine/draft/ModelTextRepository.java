@@ -30,7 +30,8 @@ public record ModelTextRepository(Connection connection) {
 
     /** @throws EngineException.Failed if the row is missing or was modified outside the engine */
     public String get(String hash) {
-        return Jdbc.query(connection, "select DEFLATED_ from CH_MODEL_TEXT where HASH_ = ?", row -> row.getBytes(1), hash)
+        return Jdbc.query(
+                        connection, "select DEFLATED_ from CH_MODEL_TEXT where HASH_ = ?", row -> row.getBytes(1), hash)
                 .stream()
                 .map(deflated -> readAll(new InflaterInputStream(new ByteArrayInputStream(deflated))))
                 .map(content -> new String(content, StandardCharsets.UTF_8))

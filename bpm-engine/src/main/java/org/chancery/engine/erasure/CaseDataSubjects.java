@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import org.chancery.engine.CaseService.Field;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.ErasureService.DataSubject;
+import org.chancery.engine.documents.DocumentErasurePreview;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseSubjectIds;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository.DecryptedRow;
-import org.chancery.engine.documents.DocumentErasurePreview;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** The people whose personal fields or documents a case contains, and the keys that belong to each. */
@@ -39,7 +39,8 @@ final class CaseDataSubjects {
         this.subjectKeys = keys;
         this.byPerson = new PersonalFieldRepository(connection, keys)
                 .findAllRows(caseEntity.number()).stream()
-                        .collect(Collectors.groupingBy(DecryptedRow::personId, LinkedHashMap::new, Collectors.toList()));
+                        .collect(
+                                Collectors.groupingBy(DecryptedRow::personId, LinkedHashMap::new, Collectors.toList()));
         if (new DocumentErasurePreview(connection, keys).existsInCase(caseEntity.number())) {
             byPerson.putIfAbsent(CaseSubjectIds.of(caseEntity).applicant(), List.of());
         }
@@ -64,7 +65,10 @@ final class CaseDataSubjects {
             return new Field(stored.field(), labels, Optional.empty(), Field.State.ERASED);
         }
         Optional<String> visible = PersonalFieldRepository.isEntry(stored.field()) && !stored.isRemovedEntry()
-                ? stored.decrypted().value().flatMap(CaseDataSubjects::distinguishingValues).map(entry -> "[" + entry + "]")
+                ? stored.decrypted()
+                        .value()
+                        .flatMap(CaseDataSubjects::distinguishingValues)
+                        .map(entry -> "[" + entry + "]")
                 : Optional.empty();
         return new Field(stored.field(), labels, visible, visible.isPresent() ? Field.State.SHOWN : Field.State.HIDDEN);
     }
@@ -112,7 +116,8 @@ final class CaseDataSubjects {
         Set<String> keys = new TreeSet<>(Set.of(person));
         byPerson.values().stream()
                 .flatMap(List::stream)
-                .filter(stored -> stored.isRemovedEntry() && lists.contains(PersonalFieldRepository.fieldKey(stored.field())))
+                .filter(stored ->
+                        stored.isRemovedEntry() && lists.contains(PersonalFieldRepository.fieldKey(stored.field())))
                 .map(DecryptedRow::personId)
                 .forEach(keys::add);
         return keys;

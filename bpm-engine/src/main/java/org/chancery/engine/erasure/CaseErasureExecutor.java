@@ -50,8 +50,11 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
         SubjectKeyStore.PurgeResult purge = keys.eraseAll(erasure.keys());
         propagateToOtherCases(erasure); // a case may have been submitted before the key was destroyed
         Set<String> erased = erasure.keys();
-        List<Erasure> confirmed = transactions.run(connection -> new ErasureRepository(connection).findConfirmed(erasure.person()));
-        confirmed.stream().filter(related -> erased.containsAll(related.keys())).forEach(related -> recordErased(related, purge));
+        List<Erasure> confirmed =
+                transactions.run(connection -> new ErasureRepository(connection).findConfirmed(erasure.person()));
+        confirmed.stream()
+                .filter(related -> erased.containsAll(related.keys()))
+                .forEach(related -> recordErased(related, purge));
     }
 
     private void recordErased(Erasure known, SubjectKeyStore.PurgeResult purge) {
@@ -63,8 +66,9 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
                 return erasure;
             }
             erasures.markErased(erasure.id(), clock.instant(), purge.purged(), purge.pending());
-            CaseEntity caseEntity =
-                    new CaseRepository(connection).findByNumber(erasure.caseNumber()).orElseThrow();
+            CaseEntity caseEntity = new CaseRepository(connection)
+                    .findByNumber(erasure.caseNumber())
+                    .orElseThrow();
             new ErasureEventRecorder(connection, caseEntity).recordErased(erasure, purge);
             return erasure;
         });
@@ -100,7 +104,8 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
                     List.of(),
                     List.of());
             new ErasureRepository(connection).insert(related);
-            new ErasureEventRecorder(connection, caseEntity).recordConfirmation(related, related.decidedBy(), related.keys());
+            new ErasureEventRecorder(connection, caseEntity)
+                    .recordConfirmation(related, related.decidedBy(), related.keys());
             return related;
         });
     }

@@ -18,16 +18,16 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.documents.DocumentErasurePreview;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.ErasureRepository;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.identity.CommandIdContext;
-import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.documents.DocumentErasurePreview;
-import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.SubjectKeyStore;
 
 /**
  * Implements the erasure service. Each call authorises the actor and stores the decision with its record atomically.
@@ -79,7 +79,8 @@ public final class DefaultErasureService implements ErasureService {
         return transactions.run(connection -> {
             CaseEntity caseEntity = requireCase(connection, caseNumber);
             requireCanRequest(actor, caseEntity, personId);
-            return holds.findHolds(ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, personId));
+            return holds.findHolds(
+                    ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, personId));
         });
     }
 
@@ -97,7 +98,8 @@ public final class DefaultErasureService implements ErasureService {
     }
 
     @Override
-    public String request(Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds) {
+    public String request(
+            Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds) {
         return runAs(
                 actor,
                 () -> transactions.run(connection -> {
@@ -113,7 +115,8 @@ public final class DefaultErasureService implements ErasureService {
                     if (!erasures.findNotDeclined(caseNumber, personId).isEmpty()) {
                         throw new AlreadyDone("erasure.asked-already", Map.of());
                     }
-                    Set<HoldKind> overridden = overriddenHolds(actor, connection, caseEntity, personId, legalBasis, overrideHolds);
+                    Set<HoldKind> overridden =
+                            overriddenHolds(actor, connection, caseEntity, personId, legalBasis, overrideHolds);
                     Erasure requested = new Erasure(
                             RecordId.format(CommandIdContext.next().orElseGet(UUID::randomUUID)),
                             caseNumber,
@@ -130,7 +133,8 @@ public final class DefaultErasureService implements ErasureService {
                             List.of(),
                             List.of());
                     erasures.insert(requested);
-                    new ErasureEventRecorder(connection, caseEntity).recordRequest(requested, subjects.keysToErase(personId));
+                    new ErasureEventRecorder(connection, caseEntity)
+                            .recordRequest(requested, subjects.keysToErase(personId));
                     return requested.id();
                 }));
     }
@@ -140,7 +144,12 @@ public final class DefaultErasureService implements ErasureService {
      * officer.
      */
     private Set<HoldKind> overriddenHolds(
-            Actor actor, Connection connection, CaseEntity caseEntity, String person, LegalBasis legalBasis, boolean overrideHolds) {
+            Actor actor,
+            Connection connection,
+            CaseEntity caseEntity,
+            String person,
+            LegalBasis legalBasis,
+            boolean overrideHolds) {
         List<CaseEntity> affected = ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, person);
         holds.requireValidBasis(legalBasis, affected);
         List<Hold> current = holds.findHolds(affected);
@@ -183,18 +192,22 @@ public final class DefaultErasureService implements ErasureService {
                     requireNotApplicant(actor, caseEntity);
                     CaseDataSubjects subjects = subjects(connection, caseEntity);
                     subjects.require(erasure.person());
-                    List<CaseEntity> affected = ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, erasure.person());
+                    List<CaseEntity> affected = ErasureHoldPolicy.affectedCases(
+                            new CaseRepository(connection), caseEntity, erasure.person());
                     holds.requireValidBasis(erasure.legalBasis(), affected);
-                    ErasureHoldPolicy.requireOverridden(holds.findHolds(affected), ErasureHoldPolicy.overriddenBy(erasure, affected));
+                    ErasureHoldPolicy.requireOverridden(
+                            holds.findHolds(affected), ErasureHoldPolicy.overriddenBy(erasure, affected));
                     Set<String> resolved = subjects.keysToErase(erasure.person());
                     new ErasureRepository(connection)
                             .markDecided(erasureId, State.CONFIRMED, actor.personId(), clock.instant(), resolved);
-                    new ErasureEventRecorder(connection, caseEntity).recordConfirmation(erasure, actor.personId(), resolved);
+                    new ErasureEventRecorder(connection, caseEntity)
+                            .recordConfirmation(erasure, actor.personId(), resolved);
                     return erasureId;
                 }));
         executor.tryExecute(erasureId);
-        return transactions.run(connection ->
-                new ErasureRepository(connection).findById(erasureId).orElseThrow(() -> new NotFound("erasure", erasureId)));
+        return transactions.run(connection -> new ErasureRepository(connection)
+                .findById(erasureId)
+                .orElseThrow(() -> new NotFound("erasure", erasureId)));
     }
 
     private static void requireNotApplicant(Actor actor, CaseEntity caseEntity) {
@@ -214,8 +227,9 @@ public final class DefaultErasureService implements ErasureService {
     @Override
     public Receipt certificate(Actor actor, String erasureId) {
         long leaf = transactions.run(connection -> {
-            Erasure erasure =
-                    new ErasureRepository(connection).findById(erasureId).orElseThrow(() -> new NotFound("erasure", erasureId));
+            Erasure erasure = new ErasureRepository(connection)
+                    .findById(erasureId)
+                    .orElseThrow(() -> new NotFound("erasure", erasureId));
             CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
             if (!List.of(erasure.requestedBy(), caseEntity.applicant()).contains(actor.personId())) {
                 ErasureApprovalPolicy.requireOfficer(actor);
@@ -235,7 +249,8 @@ public final class DefaultErasureService implements ErasureService {
         Erasure found = erasures.findById(id).orElseThrow(() -> new NotFound("erasure", id));
         erasures.lockCase(found.caseNumber());
         erasures.lockErasure(id); // waits for a concurrent application by the person, so that its case is seen
-        return ErasureApprovalPolicy.requireUndecided(erasures.findById(id).orElseThrow(() -> new NotFound("erasure", id)));
+        return ErasureApprovalPolicy.requireUndecided(
+                erasures.findById(id).orElseThrow(() -> new NotFound("erasure", id)));
     }
 
     private static void requireCanRequest(Actor actor, CaseEntity caseEntity, String person) {
@@ -254,6 +269,8 @@ public final class DefaultErasureService implements ErasureService {
     }
 
     private static CaseEntity requireCase(Connection connection, String caseNumber) {
-        return new CaseRepository(connection).findByNumber(caseNumber).orElseThrow(() -> new NotFound("case", caseNumber));
+        return new CaseRepository(connection)
+                .findByNumber(caseNumber)
+                .orElseThrow(() -> new NotFound("case", caseNumber));
     }
 }

@@ -4,9 +4,9 @@ import java.sql.Connection;
 import java.util.Collection;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.ErasureService.Erasure;
+import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -37,8 +37,8 @@ final class ErasureEventRecorder {
     /** @param by the declining user; a requester withdraws in their original role */
     void recordDecline(Erasure erasure, String by) {
         boolean withdrawal = by.equals(erasure.requestedBy());
-        transitions.add(
-                newTransition("erasure-declined", erasure).with("role", (withdrawal ? requesterRole(erasure) : Role.DATA_OFFICER).name()));
+        transitions.add(newTransition("erasure-declined", erasure)
+                .with("role", (withdrawal ? requesterRole(erasure) : Role.DATA_OFFICER).name()));
     }
 
     private static Role requesterRole(Erasure requested) {
@@ -70,6 +70,9 @@ final class ErasureEventRecorder {
                 ? transition
                 : transition.with(
                         "despite",
-                        erasure.overriddenHolds().stream().map(Enum::name).sorted().toList());
+                        erasure.overriddenHolds().stream()
+                                .map(Enum::name)
+                                .sorted()
+                                .toList());
     }
 }

@@ -12,12 +12,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ErasureService.Erasure;
-import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.Hold;
 import org.chancery.engine.ErasureService.HoldKind;
+import org.chancery.engine.ErasureService.LegalBasis;
+import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.model.DeploymentResourceCache;
 
 /**
  * Determines the holds that prevent an erasure. A running case needs its data, and an ended case retains it for the
@@ -48,7 +48,8 @@ final class ErasureHoldPolicy {
                 retention(caseEntity)
                         .map(ended::plus)
                         .filter(until -> until.isAfter(clock.instant()))
-                        .ifPresent(until -> holds.add(new Hold(HoldKind.RETENTION, caseEntity.number(), Optional.of(until))));
+                        .ifPresent(until ->
+                                holds.add(new Hold(HoldKind.RETENTION, caseEntity.number(), Optional.of(until))));
             }
         }
         return holds;

@@ -13,12 +13,12 @@ final class BoundedRegexInput implements CharSequence {
     private final String text;
     private long remainingReads;
 
-    private static final class BudgetExceededException extends RuntimeException {
-    }
+    private static final class BudgetExceededException extends RuntimeException {}
 
     private BoundedRegexInput(String text) {
         this.text = text;
-        remainingReads = BASE_READ_BUDGET + 2L * text.length() * text.length(); // enough to scan to the end and back from each character
+        remainingReads = BASE_READ_BUDGET
+                + 2L * text.length() * text.length(); // enough to scan to the end and back from each character
     }
 
     /** @return false if there is no match or the budget is exhausted */

@@ -128,7 +128,8 @@ public final class FormInputValidator {
     private static boolean isRequired(FormField field, Map<String, ?> entered) {
         FormField.Constraints constraints = field.limits();
         return constraints.required()
-                || constraints.requiredIf()
+                || constraints
+                        .requiredIf()
                         .filter(chosen -> chosen.option().equals(String.valueOf(entered.get(chosen.key()))))
                         .isPresent();
     }
@@ -167,12 +168,15 @@ public final class FormInputValidator {
                 && !BoundedRegexInput.find(text, constraints.pattern().get())) {
             return reject(problems, problem(name, "field.pattern"));
         }
-        return field.check().isPresent() ? applyValidator(field.check().get(), name, text, problems) : Optional.of(text);
+        return field.check().isPresent()
+                ? applyValidator(field.check().get(), name, text, problems)
+                : Optional.of(text);
     }
 
     private Optional<Object> applyValidator(String validatorName, String name, String text, List<Problem> problems) {
         FieldValidator validator = validators.get(validatorName);
-        if (validator == null) { // the model was deployed on a node that had this validator; never accept unvalidated input
+        if (validator
+                == null) { // the model was deployed on a node that had this validator; never accept unvalidated input
             return reject(problems, new Problem(name, "field.check-missing", Map.of("check", validatorName)));
         }
         String storedValue = validator.normalize(text);
@@ -195,12 +199,14 @@ public final class FormInputValidator {
         if (constraints.min().isPresent() && number.compareTo(constraints.min().get()) < 0) {
             return reject(
                     problems,
-                    new Problem(name, "field.min", Map.of("min", constraints.min().get())));
+                    new Problem(
+                            name, "field.min", Map.of("min", constraints.min().get())));
         }
         if (constraints.max().isPresent() && number.compareTo(constraints.max().get()) > 0) {
             return reject(
                     problems,
-                    new Problem(name, "field.max", Map.of("max", constraints.max().get())));
+                    new Problem(
+                            name, "field.max", Map.of("max", constraints.max().get())));
         }
         OptionalInt decimals = constraints.decimals();
         if (decimals.isPresent() && number.stripTrailingZeros().scale() > decimals.getAsInt()) {

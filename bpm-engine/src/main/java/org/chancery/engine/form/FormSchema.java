@@ -162,7 +162,9 @@ public record FormSchema(String id, List<FormField> fields) {
             throw new MalformedException("form.key", key);
         }
         JsonNode properties = component.path("properties");
-        String privacy = properties.path("privacy").asText("personal"); // default to personal, so that an omission cannot expose data
+        String privacy = properties
+                .path("privacy")
+                .asText("personal"); // default to personal, so that an omission cannot expose data
         if (!privacy.equals("personal") && !privacy.equals("public")) {
             throw new MalformedException("form.privacy-value", key);
         }
@@ -248,7 +250,8 @@ public record FormSchema(String id, List<FormField> fields) {
         return options;
     }
 
-    private static Optional<FormField.ChoiceCondition> parseRequiredIf(String key, JsonNode properties) throws MalformedException {
+    private static Optional<FormField.ChoiceCondition> parseRequiredIf(String key, JsonNode properties)
+            throws MalformedException {
         if (!properties.has("requiredIf")) {
             return Optional.empty();
         }
@@ -259,8 +262,8 @@ public record FormSchema(String id, List<FormField> fields) {
         return Optional.of(new FormField.ChoiceCondition(sides[0].strip(), sides[1].strip()));
     }
 
-    private static FormField.Constraints parseConstraints(String key, JsonNode component, Optional<FormField.ChoiceCondition> requiredIf)
-            throws MalformedException {
+    private static FormField.Constraints parseConstraints(
+            String key, JsonNode component, Optional<FormField.ChoiceCondition> requiredIf) throws MalformedException {
         JsonNode validate = component.path("validate");
         try {
             return new FormField.Constraints(

@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.TableDefinition;
 
 /**

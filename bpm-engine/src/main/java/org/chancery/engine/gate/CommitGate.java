@@ -15,8 +15,8 @@ import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.ledger.AppendResult;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.NodeSigningKey;
 import org.slf4j.Logger;
@@ -267,7 +267,8 @@ public final class CommitGate {
         }
     }
 
-    private AppendResult replicateAndCommit(Connection connection, GateTransaction transaction, long decisionTerm) throws SQLException {
+    private AppendResult replicateAndCommit(Connection connection, GateTransaction transaction, long decisionTerm)
+            throws SQLException {
         LedgerRecordFactory.PreparedRecord prepared = prepareRecord(transaction, connection, decisionTerm);
         AppendResult leaf = appendTimed(transaction, prepared.entry(), decisionTerm);
         CommandIdContext.markCommitted(leaf.id());
@@ -288,7 +289,8 @@ public final class CommitGate {
         return leaf;
     }
 
-    private LedgerRecordFactory.PreparedRecord prepareRecord(GateTransaction transaction, Connection connection, long decisionTerm) throws SQLException {
+    private LedgerRecordFactory.PreparedRecord prepareRecord(
+            GateTransaction transaction, Connection connection, long decisionTerm) throws SQLException {
         try {
             LedgerRecordFactory.PreparedRecord prepared = records.create(transaction, connection, decisionTerm);
             failpoints.onStep(Step.BEFORE_PROPOSE, prepared.entry());
@@ -298,7 +300,8 @@ public final class CommitGate {
         }
     }
 
-    private AppendResult appendTimed(GateTransaction transaction, LedgerEntry entry, long decisionTerm) throws CommitRejectedException {
+    private AppendResult appendTimed(GateTransaction transaction, LedgerEntry entry, long decisionTerm)
+            throws CommitRejectedException {
         long proposed = System.nanoTime();
         try {
             return append(entry, decisionTerm);

@@ -98,9 +98,11 @@ public final class CommittedValueResolver {
 
     private Optional<Disclosure> findDisclosure(int transition, String name, String commitment) {
         return candidates(transition, name).stream()
-                .filter(value -> ValueCommitments.commit(seed, transition, name, value).equals(commitment))
+                .filter(value ->
+                        ValueCommitments.commit(seed, transition, name, value).equals(commitment))
                 .findFirst()
-                .map(value -> new Disclosure(new Salt(ValueCommitments.salt(seed, transition, name)), value, Optional.empty()));
+                .map(value -> new Disclosure(
+                        new Salt(ValueCommitments.salt(seed, transition, name)), value, Optional.empty()));
     }
 
     private Set<String> candidates(int transition, String name) {

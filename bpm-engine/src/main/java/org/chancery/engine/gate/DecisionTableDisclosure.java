@@ -35,8 +35,8 @@ final class DecisionTableDisclosure {
                 }
             });
         });
-        disclosesRules = table.filter(
-                        decisionTable -> decisionTable.getRules().stream().allMatch(rule -> testsOnlyPublicInputs(decisionTable, rule, facts)))
+        disclosesRules = table.filter(decisionTable -> decisionTable.getRules().stream()
+                        .allMatch(rule -> testsOnlyPublicInputs(decisionTable, rule, facts)))
                 .isPresent();
     }
 
@@ -63,11 +63,13 @@ final class DecisionTableDisclosure {
         return outputs;
     }
 
-    private boolean testsOnlyPublicInputs(DmnDecisionTableImpl decisionTable, DmnDecisionTableRuleImpl rule, Set<String> facts) {
+    private boolean testsOnlyPublicInputs(
+            DmnDecisionTableImpl decisionTable, DmnDecisionTableRuleImpl rule, Set<String> facts) {
         for (int i = 0; i < decisionTable.getInputs().size(); i++) {
             String condition = text(rule.getConditions().get(i)).strip();
             boolean tested = !condition.isEmpty() && !condition.equals("-");
-            boolean isPublic = inputs.contains(decisionTable.getInputs().get(i).getId()) && ExpressionVariableScanner.isPublic(condition, facts);
+            boolean isPublic = inputs.contains(decisionTable.getInputs().get(i).getId())
+                    && ExpressionVariableScanner.isPublic(condition, facts);
             if (tested && !isPublic) {
                 return false;
             }

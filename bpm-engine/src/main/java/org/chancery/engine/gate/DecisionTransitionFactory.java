@@ -52,8 +52,8 @@ final class DecisionTransitionFactory {
         members.put("key", model.key());
         members.put("version", model.version());
         members.put("model", model.hash());
-        DecisionTableDisclosure table =
-                new DecisionTableDisclosure(models.table(Context.getCommandContext(), instance.getDecisionDefinitionId()), facts);
+        DecisionTableDisclosure table = new DecisionTableDisclosure(
+                models.table(Context.getCommandContext(), instance.getDecisionDefinitionId()), facts);
         addInputs(instance, table, members, transition);
         addOutputs(instance, table, facts, members, transition);
         return transition.with("decision", members);

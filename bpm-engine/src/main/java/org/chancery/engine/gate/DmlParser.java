@@ -62,7 +62,8 @@ final class DmlParser {
             }
             key.add(operands.get(index));
         }
-        return new ParsedSql.Insert(table, columns, List.copyOf(operands), key, needsReadBack(table, columns, operands));
+        return new ParsedSql.Insert(
+                table, columns, List.copyOf(operands), key, needsReadBack(table, columns, operands));
     }
 
     private static boolean needsReadBack(TableDefinition table, int[] columns, List<SqlOperand> operands) {
@@ -241,6 +242,7 @@ final class DmlParser {
     }
 
     static SQLException unsupported(String sql, String reason) {
-        return new SQLFeatureNotSupportedException("The commit gate rejects this statement because " + reason + ": " + sql);
+        return new SQLFeatureNotSupportedException(
+                "The commit gate rejects this statement because " + reason + ": " + sql);
     }
 }

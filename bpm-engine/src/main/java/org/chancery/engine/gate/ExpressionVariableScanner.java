@@ -44,7 +44,8 @@ final class ExpressionVariableScanner {
 
     static Set<String> scan(List<String> expressions) {
         Set<String> names = new LinkedHashSet<>();
-        expressions.forEach(expression -> names.addAll(isJuel(expression) ? scanJuel(expression) : scanFeel(expression)));
+        expressions.forEach(
+                expression -> names.addAll(isJuel(expression) ? scanJuel(expression) : scanFeel(expression)));
         return names;
     }
 

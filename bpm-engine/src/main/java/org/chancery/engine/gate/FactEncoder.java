@@ -38,7 +38,10 @@ final class FactEncoder {
             case Date date -> Instant.ofEpochMilli(date.getTime()).toString();
             case Temporal time -> time.toString();
             case List<?> list ->
-                list.stream().map(FactEncoder::toJsonValue).map(o -> o == null ? "null" : o).toList();
+                list.stream()
+                        .map(FactEncoder::toJsonValue)
+                        .map(o -> o == null ? "null" : o)
+                        .toList();
             default -> value.toString();
         };
     }

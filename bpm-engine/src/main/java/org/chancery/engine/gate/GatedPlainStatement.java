@@ -37,7 +37,8 @@ final class GatedPlainStatement implements InvocationHandler {
                 return false;
             case "executeQuery":
                 if (!(shapes.get((String) args[0]) instanceof ParsedSql.Read)) {
-                    throw new SQLFeatureNotSupportedException("The gate does not support result sets from write statements");
+                    throw new SQLFeatureNotSupportedException(
+                            "The gate does not support result sets from write statements");
                 }
                 return read(proxy, method, args);
             case "addBatch", "executeBatch", "executeLargeBatch":

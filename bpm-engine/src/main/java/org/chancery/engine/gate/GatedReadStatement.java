@@ -48,6 +48,7 @@ final class GatedReadStatement implements InvocationHandler {
     }
 
     private Object invokeDelegate(Object proxy, Method method, Object[] args) throws Throwable {
-        return ReadOnlyResultSet.wrap(GatedConnection.call(delegate, method, args), Optional.of((PreparedStatement) proxy));
+        return ReadOnlyResultSet.wrap(
+                GatedConnection.call(delegate, method, args), Optional.of((PreparedStatement) proxy));
     }
 }

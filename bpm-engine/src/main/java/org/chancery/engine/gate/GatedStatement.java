@@ -80,7 +80,8 @@ final class GatedStatement implements InvocationHandler {
                 parameters.clear();
                 return GatedConnection.call(delegate, method, args);
             case "executeQuery", "getResultSet", "getGeneratedKeys":
-                throw new SQLFeatureNotSupportedException("The gate does not support result sets from write statements");
+                throw new SQLFeatureNotSupportedException(
+                        "The gate does not support result sets from write statements");
             case "getConnection":
                 return connection.self();
             case "unwrap":
@@ -123,7 +124,8 @@ final class GatedStatement implements InvocationHandler {
                     "setNString",
                     "setNull" -> {
                 if (args.length > 2 && method.getName().equals("setTimestamp")) {
-                    throw new SQLFeatureNotSupportedException("The gate stores timestamps in UTC and does not accept a calendar");
+                    throw new SQLFeatureNotSupportedException(
+                            "The gate stores timestamps in UTC and does not accept a calendar");
                 }
                 parameters.set(index, args[1] instanceof String text ? StorableTextValidator.require(text) : args[1]);
                 GatedConnection.call(delegate, method, args);

@@ -56,8 +56,9 @@ final class HistoryAnnotator implements HistoryEventHandler {
             case HistoricIncidentEventEntity incident -> annotateIncident(transaction, incident);
             case HistoricJobLogEvent job
             when isOfType(job, HistoryEventTypes.JOB_FAIL) ->
-                transaction.annotate(
-                        newTransition("job-failed", job, now()).atElement(job.getActivityId()).with("retries", job.getJobRetries()));
+                transaction.annotate(newTransition("job-failed", job, now())
+                        .atElement(job.getActivityId())
+                        .with("retries", job.getJobRetries()));
             case UserOperationLogEntryEventEntity operation
             when UserOperationLogEntry.OPERATION_TYPE_SET_JOB_RETRIES.equals(operation.getOperationType()) ->
                 annotateRetries(transaction, operation);
@@ -73,7 +74,8 @@ final class HistoryAnnotator implements HistoryEventHandler {
             String type = start ? "started" : event.isCanceled() ? "cancelled" : "completed";
             String form = start || event.isCanceled()
                     ? null
-                    : models.formHash(Context.getCommandContext(), event.getProcessDefinitionId(), event.getActivityId())
+                    : models.formHash(
+                                    Context.getCommandContext(), event.getProcessDefinitionId(), event.getActivityId())
                             .orElse(null);
             transaction.annotate(newTransition(type, event, start ? event.getStartTime() : event.getEndTime())
                     .atElement(event.getActivityId())
@@ -96,7 +98,10 @@ final class HistoryAnnotator implements HistoryEventHandler {
             transaction.annotate(newTransition(type, event, start ? event.getStartTime() : event.getEndTime())
                     .atElement(event.getProcessDefinitionKey())
                     .withInstance(event.getProcessInstanceId())
-                    .withScope(start && event.getSuperProcessInstanceId() != null ? findCallingActivityInstance(event) : null));
+                    .withScope(
+                            start && event.getSuperProcessInstanceId() != null
+                                    ? findCallingActivityInstance(event)
+                                    : null));
         }
     }
 
@@ -120,7 +125,8 @@ final class HistoryAnnotator implements HistoryEventHandler {
         if (!changed || event.getProcessDefinitionId() == null) {
             return;
         }
-        BusinessTransition change = newTransition("variable", event, now()).withInstance(event.getScopeActivityInstanceId());
+        BusinessTransition change =
+                newTransition("variable", event, now()).withInstance(event.getScopeActivityInstanceId());
         BusinessTransition target = transaction
                 .lastTransition()
                 .filter(last -> last.type().equals("variable"))
@@ -184,7 +190,8 @@ final class HistoryAnnotator implements HistoryEventHandler {
 
     private void annotateIncident(GateTransaction transaction, HistoricIncidentEventEntity event) {
         boolean opened = isOfType(event, HistoryEventTypes.INCIDENT_CREATE);
-        boolean closed = isOfType(event, HistoryEventTypes.INCIDENT_RESOLVE) || isOfType(event, HistoryEventTypes.INCIDENT_DELETE);
+        boolean closed = isOfType(event, HistoryEventTypes.INCIDENT_RESOLVE)
+                || isOfType(event, HistoryEventTypes.INCIDENT_DELETE);
         if (event.getProcessDefinitionId() != null && (opened || closed)) {
             transaction.annotate(newTransition(opened ? "incident" : "incident-resolved", event, now())
                     .atElement(event.getActivityId())

@@ -51,8 +51,8 @@ final class InactiveColumnFilter {
                 .filter(column -> column.since() > activeVersion)
                 .map(column -> column.name() + " = null")
                 .collect(Collectors.joining(", "));
-        try (PreparedStatement update =
-                connection.prepareStatement("update " + table.name() + " set " + assignments + " where " + table.keyPredicate())) {
+        try (PreparedStatement update = connection.prepareStatement(
+                "update " + table.name() + " set " + assignments + " where " + table.keyPredicate())) {
             RowImageCollector.bindKey(table, update, image.key(), 1);
             update.executeUpdate();
         }
@@ -60,7 +60,8 @@ final class InactiveColumnFilter {
 
     private static RowImage withoutInactiveColumns(RowImage image, int activeVersion) {
         int[] retained = IntStream.range(0, image.columns().length)
-                .filter(index -> image.table().columns().get(image.columns()[index]).since() <= activeVersion)
+                .filter(index ->
+                        image.table().columns().get(image.columns()[index]).since() <= activeVersion)
                 .toArray();
         return new RowImage(
                 image.table(),

@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.chancery.engine.Actor;
 import org.chancery.engine.RecordId;
-import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.rowimage.GatedSchema;
-import org.chancery.ledger.LedgerEntry;
+import org.chancery.engine.rowimage.RowImage;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.NodeSigningKey;
 
 /** Builds the record of a transaction: a public part (canonical JSON, RFC 8785) and an encrypted private part. */
@@ -51,7 +51,8 @@ public final class LedgerRecordFactory {
     private final SecureRandom random = new SecureRandom();
 
     /** @param key the key that signs this node's records; empty if they are unsigned */
-    LedgerRecordFactory(String node, Clock clock, GatedSchema schema, GroupCipher cipher, Optional<NodeSigningKey> key) {
+    LedgerRecordFactory(
+            String node, Clock clock, GatedSchema schema, GroupCipher cipher, Optional<NodeSigningKey> key) {
         this.node = node;
         this.clock = clock;
         this.schema = schema;
@@ -89,7 +90,10 @@ public final class LedgerRecordFactory {
         UUID id = CommandIdContext.next().orElseGet(UUID::randomUUID);
         byte[] seed = caseSalt.map(salt -> ValueCommitments.seed(salt, id)).orElse(fresh);
         PrivatePart part = new PrivatePart(
-                cases.values().stream().map(CasePseudonymRegistry.CaseIdentity::number).distinct().toList(),
+                cases.values().stream()
+                        .map(CasePseudonymRegistry.CaseIdentity::number)
+                        .distinct()
+                        .toList(),
                 ActorContext.current().map(Actor::personId),
                 fresh,
                 transitions.withheld().isEmpty() ? new byte[0] : CanonicalJson.write(transitions.withheld()),
@@ -151,7 +155,8 @@ public final class LedgerRecordFactory {
         return members;
     }
 
-    private LedgerEntry toEntry(UUID id, Map<String, Object> members, List<Map<String, Object>> transitions, PrivatePart part) {
+    private LedgerEntry toEntry(
+            UUID id, Map<String, Object> members, List<Map<String, Object>> transitions, PrivatePart part) {
         members.put("transitions", transitions);
         byte[] encrypted = encrypt(id, part, members);
         byte[] bytes = serialize(members);

@@ -20,7 +20,8 @@ sealed interface ParsedSql {
             implements ParsedSql {}
 
     /** Updates at most one row, whose key appears in the statement. */
-    record KeyedUpdate(TableDefinition table, int[] columns, List<SqlOperand> values, List<SqlOperand> key) implements ParsedSql {}
+    record KeyedUpdate(TableDefinition table, int[] columns, List<SqlOperand> values, List<SqlOperand> key)
+            implements ParsedSql {}
 
     /** Deletes at most one row, whose key appears in the statement. */
     record KeyedDelete(TableDefinition table, List<SqlOperand> key) implements ParsedSql {}
@@ -42,5 +43,6 @@ sealed interface ParsedSql {
             implements ParsedSql {}
 
     /** Deletes the rows that match a predicate. Their keys are resolved first, then each is deleted by key. */
-    record PredicateDelete(TableDefinition table, String selectKeys, String deleteByKey, int allParameters) implements ParsedSql {}
+    record PredicateDelete(TableDefinition table, String selectKeys, String deleteByKey, int allParameters)
+            implements ParsedSql {}
 }

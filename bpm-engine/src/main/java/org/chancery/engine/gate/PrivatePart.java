@@ -1,17 +1,16 @@
 package org.chancery.engine.gate;
 
-import org.chancery.engine.rowimage.SchemaModules;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.RowImageReader;
 import org.chancery.engine.rowimage.RowImageWriter;
-import org.chancery.engine.rowimage.RowImage;
-import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.engine.rowimage.SchemaVersions;
 
 /**
@@ -61,7 +60,8 @@ public record PrivatePart(
         writer.writeVarint(seed.length).writeBytes(seed);
         writer.writeVarint(withheld.length).writeBytes(withheld);
         writer.writeVarint(details.length).writeBytes(details);
-        byte[] packed = PrivatePartCompression.compress(writer.writeImages(images, schema).toBytes());
+        byte[] packed = PrivatePartCompression.compress(
+                writer.writeImages(images, schema).toBytes());
         return ByteBuffer.allocate(HEADER + packed.length)
                 .put(PrivatePartCompression.FORMAT)
                 .put(schema.moduleFingerprint(SchemaModules.CORE, version()))
@@ -83,7 +83,8 @@ public record PrivatePart(
         in.get(fingerprint);
         schema.requireModule(SchemaModules.CORE, fingerprint);
         RowImageReader reader = new RowImageReader(
-                ByteBuffer.wrap(PrivatePartCompression.decompress(format, Arrays.copyOfRange(plain, HEADER, plain.length))),
+                ByteBuffer.wrap(
+                        PrivatePartCompression.decompress(format, Arrays.copyOfRange(plain, HEADER, plain.length))),
                 in.getLong());
         try {
             return read(reader, schema);

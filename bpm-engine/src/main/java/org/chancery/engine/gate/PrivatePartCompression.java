@@ -43,7 +43,11 @@ final class PrivatePartCompression {
             throw new LedgerException.TooLarge("private", plain.length, max);
         }
         try (ZstdCompressCtx compressor = new ZstdCompressCtx()) {
-            return compressor.setMagicless(true).setDictID(false).loadDict(COMPRESSION_DICTIONARY).compress(plain);
+            return compressor
+                    .setMagicless(true)
+                    .setDictID(false)
+                    .loadDict(COMPRESSION_DICTIONARY)
+                    .compress(plain);
         }
     }
 
@@ -57,7 +61,10 @@ final class PrivatePartCompression {
             throw new IllegalArgumentException("not a Zstandard frame of a private part");
         }
         try (ZstdDecompressCtx decompressor = new ZstdDecompressCtx()) {
-            return decompressor.setMagicless(true).loadDict(DECOMPRESSION_DICTIONARY).decompress(compressed, (int) size);
+            return decompressor
+                    .setMagicless(true)
+                    .loadDict(DECOMPRESSION_DICTIONARY)
+                    .decompress(compressed, (int) size);
         } catch (ZstdException e) {
             throw new IllegalArgumentException("cannot decompress a private part", e);
         }

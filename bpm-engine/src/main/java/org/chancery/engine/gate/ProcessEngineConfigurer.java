@@ -48,7 +48,8 @@ public final class ProcessEngineConfigurer {
         engine.setExternalTaskService(new RecordingExternalTaskService(models));
         engine.setRuntimeService(new RecordingRuntimeService(models));
         engine.setCustomHistoryEventHandlers(new ArrayList<>(List.of(new HistoryAnnotator(models))));
-        engine.setCustomPreBPMNParseListeners(new ArrayList<>(List.of(new PublicFacts(), new SequenceFlowAnnotator(models))));
+        engine.setCustomPreBPMNParseListeners(
+                new ArrayList<>(List.of(new PublicFacts(), new SequenceFlowAnnotator(models))));
         engine.setCustomPreCommandInterceptorsTxRequired(interceptors(clock, gate));
         engine.setCustomPreCommandInterceptorsTxRequiresNew(interceptors(clock, gate));
         engine.setProcessEnginePlugins(new ArrayList<>(plugins));

@@ -25,7 +25,8 @@ final class PublicTransitionEncoder {
      * @param cases the case names by root process instance
      * @param time the record's time
      */
-    PublicTransitionEncoder(List<BusinessTransition> transitions, Map<String, CasePseudonymRegistry.CaseIdentity> cases, Instant time) {
+    PublicTransitionEncoder(
+            List<BusinessTransition> transitions, Map<String, CasePseudonymRegistry.CaseIdentity> cases, Instant time) {
         this.transitions = transitions;
         this.cases = cases;
         this.time = time;
@@ -92,14 +93,17 @@ final class PublicTransitionEncoder {
         }
         if (!transition.committed().isEmpty()) {
             Map<String, String> set = new TreeMap<>();
-            transition.committed().forEach((name, value) -> set.put(name, ValueCommitments.commit(seed, number, name, value)));
+            transition
+                    .committed()
+                    .forEach((name, value) -> set.put(name, ValueCommitments.commit(seed, number, name, value)));
             members.put("set", set);
         }
         transition.root().map(cases::get).ifPresent(name -> putCaseMembers(members, transition, name));
         return members;
     }
 
-    private void putCaseMembers(Map<String, Object> members, BusinessTransition transition, CasePseudonymRegistry.CaseIdentity name) {
+    private void putCaseMembers(
+            Map<String, Object> members, BusinessTransition transition, CasePseudonymRegistry.CaseIdentity name) {
         if (singleCase.isEmpty()) {
             members.put("case", name.pseudonym());
         }

@@ -112,10 +112,11 @@ final class RecordingModificationBuilder extends ProcessInstanceModificationBuil
         }
         if (!cancelledInstances.isEmpty()) {
             ActivityInstance tree = context.runWithoutAuthorization(new GetActivityInstanceCmd(getProcessInstanceId()));
-            cancelledInstances.forEach(instanceId -> findElements(tree, instanceId).forEach(element -> addInstruction(CANCELLED, element)));
+            cancelledInstances.forEach(instanceId ->
+                    findElements(tree, instanceId).forEach(element -> addInstruction(CANCELLED, element)));
         }
-        BusinessTransition transition =
-                RecordingRuntimeService.interventionTransition("modified", process, models.process(context, process.getProcessDefinitionId()));
+        BusinessTransition transition = RecordingRuntimeService.interventionTransition(
+                "modified", process, models.process(context, process.getProcessDefinitionId()));
         instructions.forEach(transition::with);
         GateTransactionContext.current().ifPresent(transaction -> transaction.annotate(transition));
     }
@@ -128,6 +129,7 @@ final class RecordingModificationBuilder extends ProcessInstanceModificationBuil
                         Arrays.stream(node.getChildTransitionInstances())
                                 .filter(waiting -> waiting.getId().equals(instanceId))
                                 .map(waiting -> waiting.getActivityId()),
-                        Arrays.stream(node.getChildActivityInstances()).flatMap(child -> findElements(child, instanceId)));
+                        Arrays.stream(node.getChildActivityInstances())
+                                .flatMap(child -> findElements(child, instanceId)));
     }
 }

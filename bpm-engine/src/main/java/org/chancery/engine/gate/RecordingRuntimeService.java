@@ -46,7 +46,8 @@ final class RecordingRuntimeService extends RuntimeServiceImpl {
     /** Creates the transition for an intervention in the process by the current actor. */
     static BusinessTransition interventionTransition(String type, ExecutionEntity process, ModelHashCache.Model model) {
         InterventionGuard.requireAllowed(process);
-        return GateTransactionContext.newTransition(type, ClockUtil.getCurrentTime().toInstant(), model, process.getRootProcessInstanceId())
+        return GateTransactionContext.newTransition(
+                        type, ClockUtil.getCurrentTime().toInstant(), model, process.getRootProcessInstanceId())
                 .atElement(model.key())
                 .withInstance(process.getProcessInstanceId())
                 .with("role", currentRole());
@@ -83,7 +84,8 @@ final class RecordingRuntimeService extends RuntimeServiceImpl {
             ExecutionEntity process = context.getExecutionManager().findExecutionById(processInstanceId);
             if (process != null) { // otherwise the engine reports the error
                 GateTransactionContext.current()
-                        .ifPresent(transaction -> transaction.annotate(migrationTransition(context, process, plan, target)));
+                        .ifPresent(transaction ->
+                                transaction.annotate(migrationTransition(context, process, plan, target)));
             }
             return super.migrateProcessInstance(
                     context, processInstanceId, plan, target, skipJavaSerializationFormatCheck);
@@ -93,8 +95,11 @@ final class RecordingRuntimeService extends RuntimeServiceImpl {
                 CommandContext context, ExecutionEntity process, MigrationPlan plan, ProcessDefinitionEntity target) {
             ModelHashCache.Model from = models.process(context, process.getProcessDefinitionId());
             Map<String, Object> elements = new TreeMap<>();
-            plan.getInstructions().forEach(instruction -> elements.put(instruction.getSourceActivityId(), instruction.getTargetActivityId()));
-            return RecordingRuntimeService.interventionTransition("migrated", process, models.process(context, target.getId()))
+            plan.getInstructions()
+                    .forEach(instruction ->
+                            elements.put(instruction.getSourceActivityId(), instruction.getTargetActivityId()));
+            return RecordingRuntimeService.interventionTransition(
+                            "migrated", process, models.process(context, target.getId()))
                     .with("from", Map.of("process", from.key(), "version", from.version(), "model", from.hash()))
                     .with("elements", elements);
         }

@@ -11,6 +11,7 @@ final class RedactingJobLogProducer extends CacheAwareHistoryEventProducer {
 
     @Override
     public HistoryEvent createHistoricJobLogFailedEvt(Job job, Throwable exception) {
-        return super.createHistoricJobLogFailedEvt(job, exception == null ? null : RedactedException.forStorage(exception));
+        return super.createHistoricJobLogFailedEvt(
+                job, exception == null ? null : RedactedException.forStorage(exception));
     }
 }

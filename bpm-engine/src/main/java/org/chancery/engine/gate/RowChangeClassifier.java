@@ -22,7 +22,8 @@ final class RowChangeClassifier {
         if (touches("ACT_RE_DEPLOYMENT")) {
             return "deployment";
         }
-        boolean touchesOwnTables = images.stream().anyMatch(image -> image.table().name().startsWith("CH_"));
+        boolean touchesOwnTables =
+                images.stream().anyMatch(image -> image.table().name().startsWith("CH_"));
         return hasTransitions || touchesOwnTables ? "business" : "technical";
     }
 

@@ -52,7 +52,8 @@ final class RowImageCollector {
         return values;
     }
 
-    private RowImage updateImage(TableDefinition table, Object[] key, int[] columns, List<SqlOperand> operands, BoundParameters parameters)
+    private RowImage updateImage(
+            TableDefinition table, Object[] key, int[] columns, List<SqlOperand> operands, BoundParameters parameters)
             throws SQLException {
         Object[] values;
         if (operands.stream().anyMatch(SqlOperand.Computed.class::isInstance)) {
@@ -88,7 +89,8 @@ final class RowImageCollector {
                 yield keys.size();
             }
             case ParsedSql.PredicateDelete delete -> {
-                List<Object[]> keys = lockKeys(delete.table(), delete.selectKeys(), parameters, 0, delete.allParameters());
+                List<Object[]> keys =
+                        lockKeys(delete.table(), delete.selectKeys(), parameters, 0, delete.allParameters());
                 for (Object[] key : keys) {
                     executeByKey(delete.table(), delete.deleteByKey(), key, parameters, 0);
                     images.add(RowImage.delete(delete.table(), key));
@@ -99,8 +101,8 @@ final class RowImageCollector {
         };
     }
 
-    private List<Object[]> lockKeys(TableDefinition table, String select, BoundParameters parameters, int before, int all)
-            throws SQLException {
+    private List<Object[]> lockKeys(
+            TableDefinition table, String select, BoundParameters parameters, int before, int all) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(select)) {
             parameters.bind(before + 1, all, query, 1);
             List<Object[]> keys = new ArrayList<>();
@@ -117,7 +119,8 @@ final class RowImageCollector {
         }
     }
 
-    private void executeByKey(TableDefinition table, String sql, Object[] key, BoundParameters parameters, int setParameters)
+    private void executeByKey(
+            TableDefinition table, String sql, Object[] key, BoundParameters parameters, int setParameters)
             throws SQLException {
         try (PreparedStatement change = connection.prepareStatement(sql)) {
             parameters.bind(1, setParameters, change, 1);
@@ -147,13 +150,15 @@ final class RowImageCollector {
         }
     }
 
-    static void bindKey(TableDefinition table, PreparedStatement statement, Object[] key, int first) throws SQLException {
+    static void bindKey(TableDefinition table, PreparedStatement statement, Object[] key, int first)
+            throws SQLException {
         for (int i = 0; i < key.length; i++) {
             table.kind(table.key().get(i)).bind(statement, first + i, key[i]);
         }
     }
 
-    private static Object[] values(TableDefinition table, List<Integer> columns, List<SqlOperand> operands, BoundParameters parameters) {
+    private static Object[] values(
+            TableDefinition table, List<Integer> columns, List<SqlOperand> operands, BoundParameters parameters) {
         Object[] values = new Object[columns.size()];
         for (int i = 0; i < values.length; i++) {
             values[i] = operands.get(i).value(table.kind(columns.get(i)), parameters);

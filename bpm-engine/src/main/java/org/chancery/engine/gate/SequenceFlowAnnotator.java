@@ -51,13 +51,16 @@ final class SequenceFlowAnnotator implements BpmnParseListener {
 
         private BusinessTransition toTransition(DelegateExecution execution) {
             ExecutionEntity entity = (ExecutionEntity) execution;
-            ModelHashCache.Model model = models.process(Context.getCommandContext(), execution.getProcessDefinitionId());
+            ModelHashCache.Model model =
+                    models.process(Context.getCommandContext(), execution.getProcessDefinitionId());
             Instant now = ClockUtil.getCurrentTime().toInstant();
-            BusinessTransition taken = GateTransactionContext.newTransition("taken", now, model, entity.getRootProcessInstanceId())
+            BusinessTransition taken = GateTransactionContext.newTransition(
+                            "taken", now, model, entity.getRootProcessInstanceId())
                     .atElement(transition.getId())
                     .withScope(entity.getParentActivityInstanceId())
                     .with("from", transition.getSource().getId());
-            Set<String> publicFacts = models.publicFacts(Context.getCommandContext(), execution.getProcessDefinitionId());
+            Set<String> publicFacts =
+                    models.publicFacts(Context.getCommandContext(), execution.getProcessDefinitionId());
             Map<String, Object> facts = new TreeMap<>();
             FactEncoder.read(execution, names.computeIfAbsent(transition, Listener::conditionNames))
                     .forEach((name, value) -> {

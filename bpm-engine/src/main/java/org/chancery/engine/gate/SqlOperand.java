@@ -19,7 +19,8 @@ sealed interface SqlOperand {
         return switch (this) {
             case Parameter parameter -> kind.normalise(parameters.get(parameter.index()));
             case Constant constant -> kind.normalise(constant.value());
-            case Computed computed -> throw new IllegalStateException("a computed value must be read from the database");
+            case Computed computed ->
+                throw new IllegalStateException("a computed value must be read from the database");
         };
     }
 }

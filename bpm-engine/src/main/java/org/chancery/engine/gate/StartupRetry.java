@@ -36,7 +36,8 @@ public final class StartupRetry {
                     applied = gate.appliedLeaves().watermark();
                     deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
                 }
-                if (CommitRejectedException.findReason(e).isEmpty() && !isRetryable(e) || System.nanoTime() > deadline) {
+                if (CommitRejectedException.findReason(e).isEmpty() && !isRetryable(e)
+                        || System.nanoTime() > deadline) {
                     throw e;
                 }
                 LOG.info("Rejected during start-up, retrying: {}", e.getMessage());

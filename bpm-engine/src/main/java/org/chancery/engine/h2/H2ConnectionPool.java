@@ -40,7 +40,9 @@ public final class H2ConnectionPool extends HikariDataSource {
     private final H2WriterTracker writers = new H2WriterTracker();
     private final SavepointScheduler savepoints;
 
-    private H2ConnectionPool(H2Directory directory, JournaledPath.JournaledFile file, Connection first, Duration interval) throws SQLException {
+    private H2ConnectionPool(
+            H2Directory directory, JournaledPath.JournaledFile file, Connection first, Duration interval)
+            throws SQLException {
         super(config(directory.url() + SETTINGS));
         this.directory = directory;
         this.file = file;
@@ -143,8 +145,7 @@ public final class H2ConnectionPool extends HikariDataSource {
     /** Shuts H2 down. The pool cannot abort H2 connections, so a leaked or late one would keep the file open. */
     private void shutDown() throws IOException, SQLException {
         first.close();
-        if (directory
-                .isInUse()) { // only if in use: reopening and closing an aborted file would make it look clean
+        if (directory.isInUse()) { // only if in use: reopening and closing an aborted file would make it look clean
             try (Connection last = connect(directory);
                     Statement statement = last.createStatement()) {
                 statement.execute("shutdown");

@@ -83,7 +83,8 @@ public final class H2Directory {
         if (isInUse()) {
             throw inUseException(null);
         }
-        OptionalLong consistentVersion = !exists() ? OptionalLong.empty() : wasClosedCleanly() ? readVersion() : rollBack();
+        OptionalLong consistentVersion =
+                !exists() ? OptionalLong.empty() : wasClosedCleanly() ? readVersion() : rollBack();
         RollbackJournal rollbackJournal = new RollbackJournal(journal);
         if (consistentVersion.isEmpty()) {
             rollbackJournal.delete();
@@ -125,7 +126,8 @@ public final class H2Directory {
 
     /** Returns the store version in the file; empty if H2 cannot read it. */
     private OptionalLong readVersion() {
-        SingleFileStore bytes = new SingleFileStore(new HashMap<>()); // H2 does not always close its own file store on failure
+        SingleFileStore bytes =
+                new SingleFileStore(new HashMap<>()); // H2 does not always close its own file store on failure
         try {
             bytes.open(file.toString(), true, null);
             try (MVStore store = new MVStore.Builder().fileStore(bytes).open()) {

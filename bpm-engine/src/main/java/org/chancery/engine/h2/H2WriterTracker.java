@@ -25,7 +25,9 @@ final class H2WriterTracker {
     /** Wraps a newly borrowed connection. */
     Connection track(Connection borrowed) {
         return (Connection) Proxy.newProxyInstance(
-                H2WriterTracker.class.getClassLoader(), new Class<?>[] {Connection.class}, new TrackedConnection(borrowed));
+                H2WriterTracker.class.getClassLoader(),
+                new Class<?>[] {Connection.class},
+                new TrackedConnection(borrowed));
     }
 
     /**

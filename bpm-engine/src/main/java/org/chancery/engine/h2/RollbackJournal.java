@@ -93,7 +93,9 @@ final class RollbackJournal implements AutoCloseable {
         }
         int end = Math.toIntExact(Math.ceilDiv(Math.min(to, length), BLOCK));
         try {
-            for (int first = savedBlocks.nextClearBit((int) (from / BLOCK)); first < end; first = savedBlocks.nextClearBit(first)) {
+            for (int first = savedBlocks.nextClearBit((int) (from / BLOCK));
+                    first < end;
+                    first = savedBlocks.nextClearBit(first)) {
                 int nextSaved = savedBlocks.nextSetBit(first);
                 int after = Math.min(Math.min(end, first + MAX_BLOCKS_PER_RECORD), nextSaved < 0 ? end : nextSaved);
                 long position = (long) first * BLOCK;
@@ -164,8 +166,12 @@ final class RollbackJournal implements AutoCloseable {
     /** Returns whether the remainder may be one torn record. If so, its range in the file is still unchanged. */
     private static boolean isTornEnd(FileChannel journal, long at) throws IOException {
         long remaining = journal.size() - at - HEADER_BYTES - Integer.BYTES;
-        int declaredLength = remaining <= 0 ? 0 : read(journal, at, HEADER_BYTES).getInt(Long.BYTES);
-        return remaining <= (declaredLength > 0 && declaredLength <= MAX_BLOCKS_PER_RECORD * BLOCK ? declaredLength : MAX_BLOCKS_PER_RECORD * BLOCK);
+        int declaredLength =
+                remaining <= 0 ? 0 : read(journal, at, HEADER_BYTES).getInt(Long.BYTES);
+        return remaining
+                <= (declaredLength > 0 && declaredLength <= MAX_BLOCKS_PER_RECORD * BLOCK
+                        ? declaredLength
+                        : MAX_BLOCKS_PER_RECORD * BLOCK);
     }
 
     /** @return the record without its checksum; {@code null} if it is incomplete or corrupt */
@@ -176,7 +182,9 @@ final class RollbackJournal implements AutoCloseable {
             return null;
         }
         ByteBuffer all = read(journal, at, HEADER_BYTES + size + Integer.BYTES);
-        return checksum(all.slice(0, HEADER_BYTES + size)) == all.getInt(HEADER_BYTES + size) ? all.slice(0, HEADER_BYTES + size) : null;
+        return checksum(all.slice(0, HEADER_BYTES + size)) == all.getInt(HEADER_BYTES + size)
+                ? all.slice(0, HEADER_BYTES + size)
+                : null;
     }
 
     private static int checksum(ByteBuffer bytes) {

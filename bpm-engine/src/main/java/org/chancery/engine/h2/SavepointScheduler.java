@@ -38,7 +38,9 @@ final class SavepointScheduler implements AutoCloseable {
     private IOException failure;
 
     /** @param connection keeps the database open until this is closed */
-    SavepointScheduler(Connection connection, JournaledPath.JournaledFile file, H2WriterTracker writers, Duration interval) throws SQLException {
+    SavepointScheduler(
+            Connection connection, JournaledPath.JournaledFile file, H2WriterTracker writers, Duration interval)
+            throws SQLException {
         this.store = ((SessionLocal) connection.unwrap(JdbcConnection.class).getSession())
                 .getDatabase()
                 .getStore();

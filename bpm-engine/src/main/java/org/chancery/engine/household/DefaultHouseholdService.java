@@ -24,16 +24,16 @@ import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.HouseholdService;
 import org.chancery.engine.RecordId;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.erasure.ErasureApprovalPolicy;
 import org.chancery.engine.gate.CommittedValueResolver;
 import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.SubjectKeyStore;
 
 /** Manages households. Each call is authorised, and commits its changes and its record in one transaction. */
 public final class DefaultHouseholdService implements HouseholdService {
@@ -102,8 +102,9 @@ public final class DefaultHouseholdService implements HouseholdService {
         List<Tenancy> all = new ArrayList<>();
         for (int number = keys.current(device, table.findLatest(device)); number >= TenancyRepository.FIRST; number--) {
             int tenancy = number;
-            Optional<Erasure> erasure =
-                    activeErasures.stream().filter(one -> one.tenancy() == tenancy).findFirst();
+            Optional<Erasure> erasure = activeErasures.stream()
+                    .filter(one -> one.tenancy() == tenancy)
+                    .findFirst();
             all.add(new Tenancy(
                     tenancy,
                     Optional.ofNullable(startTimes.get(tenancy)),
@@ -214,7 +215,8 @@ public final class DefaultHouseholdService implements HouseholdService {
                 .orElseThrow(() -> new NotFound("certificate", erasureId));
         byte[] noCaseSalt = {}; // a record without a case stores its own salt seed
         return ledger.receipt(leaf.index())
-                .withValues(CommittedValueResolver.resolveAll(leaf, privatePartReader.apply(leaf).orElseThrow(), noCaseSalt));
+                .withValues(CommittedValueResolver.resolveAll(
+                        leaf, privatePartReader.apply(leaf).orElseThrow(), noCaseSalt));
     }
 
     /** Synchronised, because a device's first tenancy has no row to lock. */

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.chancery.engine.HouseholdService.Erasure;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.erasure.ErasureExecutor;
 import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** Executes tenancy erasures. */

@@ -97,7 +97,10 @@ record TenancyErasureRepository(Connection connection) {
 
     private List<Erasure> findWhere(String condition, Object... values) {
         return Jdbc.query(
-                connection, "select * from CH_TENANCY_ERASURE where " + condition, TenancyErasureRepository::mapRow, values);
+                connection,
+                "select * from CH_TENANCY_ERASURE where " + condition,
+                TenancyErasureRepository::mapRow,
+                values);
     }
 
     private static Erasure mapRow(ResultSet row) throws SQLException {

@@ -4,9 +4,9 @@ import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
 import org.chancery.engine.HouseholdService.Erasure;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.gate.RecordDigests;
+import org.chancery.engine.persistence.CaseEventRecorder;
 
 /**
  * Adds tenancy events to the current transaction's record, as transitions without a case. Each commits to
@@ -30,7 +30,8 @@ record TenancyEventRecorder(Connection connection, Instant at) {
                     case REQUESTED -> erasureTransition("tenancy-erasure-requested", erasure, salt);
                     case DECLINED -> erasureTransition("tenancy-erasure-declined", erasure, salt);
                     case CONFIRMED ->
-                        erasureTransition("tenancy-erasure-confirmed", erasure, salt).with("confirmedBy", second);
+                        erasureTransition("tenancy-erasure-confirmed", erasure, salt)
+                                .with("confirmedBy", second);
                     case ERASED ->
                         erasureTransition("tenancy-erased", erasure, salt)
                                 .with("confirmedBy", second)
@@ -44,11 +45,16 @@ record TenancyEventRecorder(Connection connection, Instant at) {
                 .with("erasure", erasure.id())
                 .with("ground", erasure.legalBasis().name())
                 .with("requestedBy", RecordDigests.personKey(salt, erasure.requestedBy()))
-                .with("keys", List.of(RecordDigests.personKey(salt, TenancyKeyStore.subjectId(erasure.device(), erasure.tenancy()))));
+                .with(
+                        "keys",
+                        List.of(RecordDigests.personKey(
+                                salt, TenancyKeyStore.subjectId(erasure.device(), erasure.tenancy()))));
     }
 
     private BusinessTransition tenancyTransition(String type, String device, int tenancy) {
-        return new BusinessTransition(type, at).withPrivateValue("device", device).withPrivateValue("tenancy", tenancy);
+        return new BusinessTransition(type, at)
+                .withPrivateValue("device", device)
+                .withPrivateValue("tenancy", tenancy);
     }
 
     private void add(BusinessTransition transition) {

@@ -35,7 +35,9 @@ public final class CommandIdContext {
 
     /** Returns the id for the command's next record; empty if the record needs a new id. */
     public static Optional<UUID> next() {
-        return Optional.ofNullable(CURRENT.get()).filter(command -> !command.used).map(command -> command.id);
+        return Optional.ofNullable(CURRENT.get())
+                .filter(command -> !command.used)
+                .map(command -> command.id);
     }
 
     /** Marks the id as used, so further records of the command get their own ids. */

@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService.Summary;
 import org.chancery.engine.InboxService;
+import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseNumberGenerator;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.authorization.CaseAccessPolicy;
 
 /** Finds open and ended cases by exact keys, so the cost does not grow with the number of cases. */
 record CaseSearch(TransactionRunner transactions, CaseAccessPolicy rights) {
@@ -33,7 +33,8 @@ record CaseSearch(TransactionRunner transactions, CaseAccessPolicy rights) {
         return transactions.run(connection -> {
             CaseRepository cases = new CaseRepository(connection);
             Stream<CaseEntity> byIdentifier = Stream.concat(
-                            CaseNumberGenerator.restoreHyphens(normalized).stream().map(cases::findByNumber),
+                            CaseNumberGenerator.restoreHyphens(normalized).stream()
+                                    .map(cases::findByNumber),
                             Stream.of(findById(connection, query)))
                     .flatMap(Optional::stream)
                     .filter(file -> rights.baseVisibility(actor, file, cases).isPresent());

@@ -9,13 +9,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.form.FormField;
-import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.history.event.HistoricVariableUpdateEventEntity;
 import org.operaton.bpm.engine.impl.history.event.HistoryEvent;
@@ -56,13 +53,13 @@ public final class CaseSearchIndexer implements HistoryEventHandler {
                 && changesTextOfRoot(variable)
                 && indexedFields(variable.getProcessDefinitionId()).contains(variable.getVariableName())) {
             Connection connection = TransactionRunner.connection(Context.getCommandContext());
-                SearchTermRepository terms = new SearchTermRepository(connection);
-                String root = variable.getExecutionId();
-                terms.put(
-                        root,
-                        variable.getVariableName(),
-                        text(variable),
-                        terms.lock(root).orElseGet(clock::instant));
+            SearchTermRepository terms = new SearchTermRepository(connection);
+            String root = variable.getExecutionId();
+            terms.put(
+                    root,
+                    variable.getVariableName(),
+                    text(variable),
+                    terms.lock(root).orElseGet(clock::instant));
         }
     }
 

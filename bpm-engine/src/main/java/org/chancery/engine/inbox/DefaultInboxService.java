@@ -11,15 +11,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.SlaService;
-import org.chancery.engine.OrganisationService;
 import org.chancery.engine.InboxService;
+import org.chancery.engine.OrganisationService;
+import org.chancery.engine.SlaService;
 import org.chancery.engine.TaskIdSet;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.gate.GatedDataSource;
 import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.task.ActorAuthority;
 import org.chancery.engine.task.DefaultUserTaskService;
 import org.chancery.engine.task.UserTaskPermissions;
@@ -50,9 +50,10 @@ public final class DefaultInboxService implements InboxService {
             CaseAccessPolicy rights,
             InstantSource clock) {
         InboxLayoutCache layouts = new InboxLayoutCache(files);
-        Optional<CommitGate> gate = engine.getProcessEngineConfiguration().getDataSource() instanceof GatedDataSource gated
-                ? Optional.of(gated.gate())
-                : Optional.empty();
+        Optional<CommitGate> gate =
+                engine.getProcessEngineConfiguration().getDataSource() instanceof GatedDataSource gated
+                        ? Optional.of(gated.gate())
+                        : Optional.empty();
         this.transactions = transactions;
         this.clock = clock;
         this.taskCache = new OpenTaskCache(transactions, ledger, gate, new IndexedTaskLoader(layouts));
@@ -69,7 +70,9 @@ public final class DefaultInboxService implements InboxService {
      * @param wanted returns {@code false} to stop early
      */
     public void warmUp(BooleanSupplier wanted) {
-        taskCache.warmUp(wanted).stream().takeWhile(segment -> wanted.getAsBoolean()).forEach(blindIndex::index);
+        taskCache.warmUp(wanted).stream()
+                .takeWhile(segment -> wanted.getAsBoolean())
+                .forEach(blindIndex::index);
     }
 
     /**
@@ -137,8 +140,9 @@ public final class DefaultInboxService implements InboxService {
 
     @Override
     public boolean canClaim(Actor actor, String taskId) {
-        return transactions.run(connection ->
-                UserTaskPermissions.of(taskId, actor).filter(UserTaskPermissions::canClaim).isPresent());
+        return transactions.run(connection -> UserTaskPermissions.of(taskId, actor)
+                .filter(UserTaskPermissions::canClaim)
+                .isPresent());
     }
 
     @Override

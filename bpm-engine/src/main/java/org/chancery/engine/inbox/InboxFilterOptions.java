@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.chancery.engine.Actor;
-import org.chancery.engine.InboxService.FilterOptions;
 import org.chancery.engine.InboxService.Column;
+import org.chancery.engine.InboxService.FilterOptions;
 import org.chancery.engine.InboxService.Jurisdiction;
 import org.chancery.engine.InboxService.Step;
 import org.chancery.engine.UserTaskService;
@@ -31,13 +31,14 @@ record InboxFilterOptions(InboxLayoutCache layouts) {
             services.put(kind.caseDefinition(), kind.service());
             if (!kind.jurisdiction().isEmpty()) {
                 String field = layouts.jurisdiction(kind.caseDefinition()).orElse("");
-                places.putIfAbsent(kind.jurisdiction(), new Jurisdiction(kind.jurisdiction(), kind.caseDefinition(), field));
+                places.putIfAbsent(
+                        kind.jurisdiction(), new Jurisdiction(kind.jurisdiction(), kind.caseDefinition(), field));
             }
         }
         Map<String, Column> columns = new LinkedHashMap<>();
         services.forEach((definition, service) -> layouts.columns(definition)
-                .forEach(
-                        field -> columns.putIfAbsent(service + " " + field.key(), toColumn(service, definition, field))));
+                .forEach(field ->
+                        columns.putIfAbsent(service + " " + field.key(), toColumn(service, definition, field))));
         return new FilterOptions(
                 List.copyOf(steps.values()),
                 List.copyOf(places.values()),

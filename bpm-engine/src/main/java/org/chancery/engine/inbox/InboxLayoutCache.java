@@ -80,7 +80,9 @@ final class InboxLayoutCache {
         return new ServiceLayout(
                 process.inboxColumns().stream()
                         .flatMap(key ->
-                                process.findColumnField(key, form -> Optional.of(files.form(definitionId, form))).stream())
+                                process
+                                        .findColumnField(key, form -> Optional.of(files.form(definitionId, form)))
+                                        .stream())
                         .toList(),
                 process.jurisdiction());
     }

@@ -22,14 +22,14 @@ import org.chancery.engine.InboxService;
 import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.SavedFilter;
 import org.chancery.engine.InboxService.Sort;
-import org.chancery.engine.persistence.CaseKeyProvider;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.PersonalFieldCipher;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.TaskAssignment;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.PersonalFieldCipher;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -79,7 +79,8 @@ final class InboxPreferenceStore {
             throw new NotPermitted("task.filter-group", Map.of("group", group));
         }
         String text = validateAndSerialize(content);
-        byte[] key = new CaseKeyProvider(keys).getOrCreate(List.of(actor.personId())).get(actor.personId());
+        byte[] key =
+                new CaseKeyProvider(keys).getOrCreate(List.of(actor.personId())).get(actor.personId());
         String id = UUID.randomUUID().toString();
         record(actor, transition("filter-saved").with("group", group.isEmpty() ? null : group), connection -> {
             replaceAndCheckLimit(connection, actor, content.name());
@@ -176,7 +177,8 @@ final class InboxPreferenceStore {
     private static List<StoredFilter> findVisible(Connection connection, Actor actor) {
         List<StoredFilter> visible = new ArrayList<>(query(connection, "OWNER_ = ?", actor.personId()));
         TaskAssignment.departments(actor)
-                .forEach(group -> visible.addAll(query(connection, "GROUP_ = ? and OWNER_ <> ?", group, actor.personId())));
+                .forEach(group ->
+                        visible.addAll(query(connection, "GROUP_ = ? and OWNER_ <> ?", group, actor.personId())));
         return visible;
     }
 

@@ -50,7 +50,12 @@ final class IndexedTask {
     private final boolean paused;
     private final boolean suspended;
 
-    IndexedTask(UserTaskService.Task task, Optional<String> applicant, Timing times, Map<String, Value> values, String texts) {
+    IndexedTask(
+            UserTaskService.Task task,
+            Optional<String> applicant,
+            Timing times,
+            Map<String, Value> values,
+            String texts) {
         this.task = task;
         this.applicant = applicant;
         this.applicantHash = applicant.orElse("").hashCode();

@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.InboxService.Value;
 import org.chancery.engine.UserTaskService;
-import org.chancery.engine.persistence.TaskAssignmentRepository;
-import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.inbox.IndexedTask.SegmentKey;
 import org.chancery.engine.inbox.IndexedTask.Timing;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.TaskAssignmentRepository;
 
 /** Loads open tasks by id, together with their case data. All queries use an index. */
 final class IndexedTaskLoader {
@@ -71,12 +71,14 @@ final class IndexedTaskLoader {
         List<TaskIndexSegment> segments = new ArrayList<>();
         for (int from = 0; from < ids.size(); from += BATCH_SIZE) {
             List<String> batch = ids.subList(from, Math.min(ids.size(), from + BATCH_SIZE));
-            List<TaskRow> found = Jdbc.query(connection, TASKS + placeholders(batch), IndexedTaskLoader::mapRow, batch.toArray());
+            List<TaskRow> found =
+                    Jdbc.query(connection, TASKS + placeholders(batch), IndexedTaskLoader::mapRow, batch.toArray());
             Map<String, Optional<String>> assignees = new HashMap<>();
             found.forEach(one -> assignees.put(one.task().id(), one.task().assignee()));
             Map<String, TaskAssignment> assignments = new TaskAssignmentRepository(connection).findAll(assignees);
             Map<String, Map<String, String>> variables = loadVariables(connection, found);
-            found.forEach(one -> segments.add(toSegment(one, assignments.get(one.task().id()), variables)));
+            found.forEach(one ->
+                    segments.add(toSegment(one, assignments.get(one.task().id()), variables)));
         }
         return segments;
     }
@@ -109,7 +111,8 @@ final class IndexedTaskLoader {
                 text(row, "DEFINITION_ID_"),
                 Optional.ofNullable(row.getString("APPLICANT_")),
                 Optional.ofNullable(row.getString("JURISDICTION_")),
-                new Timing(due, Jdbc.instant(row, "AT_RISK_AT_"), paused, row.getInt("SUSPENSION_STATE_") == SUSPENDED));
+                new Timing(
+                        due, Jdbc.instant(row, "AT_RISK_AT_"), paused, row.getInt("SUSPENSION_STATE_") == SUSPENDED));
     }
 
     private static String text(ResultSet row, String column) throws SQLException {
@@ -136,7 +139,8 @@ final class IndexedTaskLoader {
             Jdbc.query(
                             connection,
                             "select VAR_SCOPE_, NAME_, TYPE_, TEXT_, LONG_, DOUBLE_ from ACT_RU_VARIABLE"
-                                    + " where VAR_SCOPE_ in " + placeholders(scopes) + " and NAME_ in " + placeholders(names),
+                                    + " where VAR_SCOPE_ in " + placeholders(scopes) + " and NAME_ in "
+                                    + placeholders(names),
                             row -> new Variable(row.getString(1), row.getString(2), value(row)),
                             Stream.concat(scopes.stream(), names.stream()).toArray())
                     .forEach(variable -> variable.text()
@@ -161,7 +165,8 @@ final class IndexedTaskLoader {
         };
     }
 
-    private TaskIndexSegment toSegment(TaskRow found, TaskAssignment assignment, Map<String, Map<String, String>> variables) {
+    private TaskIndexSegment toSegment(
+            TaskRow found, TaskAssignment assignment, Map<String, Map<String, String>> variables) {
         UserTaskService.Task task = withGroup(found.task(), assignment.group().intern());
         Map<String, String> caseVariables = variables.getOrDefault(found.root(), Map.of());
         Map<String, String> taskVariables = variables.getOrDefault(found.instance(), Map.of());
@@ -172,7 +177,9 @@ final class IndexedTaskLoader {
         }
         String texts = Stream.concat(
                         Stream.of(task.caseNumber(), task.title()),
-                        layouts.publicTextKeys(task).stream().map(taskVariables::get).filter(Objects::nonNull))
+                        layouts.publicTextKeys(task).stream()
+                                .map(taskVariables::get)
+                                .filter(Objects::nonNull))
                 .map(TaskSearchQuery::normalize)
                 .distinct()
                 .collect(Collectors.joining("\n"));
@@ -184,7 +191,13 @@ final class IndexedTaskLoader {
                 ? new Timing(task.due(), Optional.empty(), false, found.times().suspended())
                 : found.times();
         return new TaskIndexSegment(
-                new SegmentKey(assignment, task.service(), found.caseDefinition(), task.element(), found.jurisdiction(), jurisdiction),
+                new SegmentKey(
+                        assignment,
+                        task.service(),
+                        found.caseDefinition(),
+                        task.element(),
+                        found.jurisdiction(),
+                        jurisdiction),
                 List.of(new IndexedTask(task, found.applicant(), times, Map.copyOf(values), texts)));
     }
 

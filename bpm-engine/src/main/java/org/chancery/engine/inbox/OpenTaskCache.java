@@ -8,11 +8,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.chancery.engine.gate.AppliedLeafSet;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.gate.AppliedLeafSet;
-import org.chancery.engine.gate.PrivatePart;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
@@ -132,7 +132,8 @@ final class OpenTaskCache {
 
     private Optional<PrivatePart> decryptPrivatePart(Leaf leaf) {
         return gate.filter(gated -> leaf.privatePart().length > 0)
-                .map(gated -> PrivatePart.decode(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), gated.schema()));
+                .map(gated ->
+                        PrivatePart.decode(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), gated.schema()));
     }
 
     private void loadNextBatch() {
@@ -140,7 +141,8 @@ final class OpenTaskCache {
                 connection,
                 Jdbc.query(
                         connection,
-                        "select ID_ from ACT_RU_TASK where ID_ > ? order by ID_ fetch next " + BATCH_SIZE + " rows only",
+                        "select ID_ from ACT_RU_TASK where ID_ > ? order by ID_ fetch next " + BATCH_SIZE
+                                + " rows only",
                         row -> row.getString(1),
                         loadCursor.orElseThrow())));
         loadCursor = ids.size() < BATCH_SIZE ? Optional.empty() : Optional.of(ids.getLast());

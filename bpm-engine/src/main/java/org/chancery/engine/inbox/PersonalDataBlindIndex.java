@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.chancery.engine.form.FormField;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.form.FormField;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -71,11 +71,13 @@ final class PersonalDataBlindIndex {
 
     private Set<String> personalTexts(Connection connection, IndexedTask indexed) {
         List<FormField> shown = layouts.personalFields(indexed.task);
-        Map<String, PersonalFieldRepository.Decrypted> stored =
-                shown.isEmpty() ? Map.of() : new PersonalFieldRepository(connection, keys).findByCase(indexed.task.caseNumber());
+        Map<String, PersonalFieldRepository.Decrypted> stored = shown.isEmpty()
+                ? Map.of()
+                : new PersonalFieldRepository(connection, keys).findByCase(indexed.task.caseNumber());
         return shown.stream()
                 .filter(field -> stored.containsKey(field.key()))
-                .flatMap(field -> stored.get(field.key()).value().stream().flatMap(value -> personalTexts(field, value)))
+                .flatMap(
+                        field -> stored.get(field.key()).value().stream().flatMap(value -> personalTexts(field, value)))
                 .map(TaskSearchQuery::normalize)
                 .collect(Collectors.toSet());
     }

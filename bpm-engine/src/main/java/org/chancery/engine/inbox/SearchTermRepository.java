@@ -3,9 +3,7 @@ package org.chancery.engine.inbox;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.chancery.engine.persistence.Jdbc;
 
 /**

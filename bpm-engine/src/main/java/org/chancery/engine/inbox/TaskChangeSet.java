@@ -3,8 +3,8 @@ package org.chancery.engine.inbox;
 import java.sql.Connection;
 import java.util.HashSet;
 import java.util.Set;
-import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.rowimage.RowImage;
 
 /** The tasks and cases that a set of records changed. Derived from row images, which cover every entry point. */

@@ -54,7 +54,8 @@ final class TaskIndexSegment {
     /** Returns {@code false} only if the person is the applicant of none of the cases. */
     boolean mayHaveApplicant(String personId) {
         if (applicants == null) {
-            applicants = tasks.stream().mapToInt(indexed -> indexed.applicantHash).toArray();
+            applicants =
+                    tasks.stream().mapToInt(indexed -> indexed.applicantHash).toArray();
         }
         return contains(applicants, personId.hashCode());
     }
@@ -66,7 +67,8 @@ final class TaskIndexSegment {
     boolean mayContainText(String normalized) {
         if (texts == null) {
             texts = tasks.stream().map(indexed -> indexed.texts).collect(Collectors.joining("\n"))
-                    + TaskSearchQuery.normalize(tasks.stream().map(indexed -> indexed.task.id()).collect(Collectors.joining()));
+                    + TaskSearchQuery.normalize(
+                            tasks.stream().map(indexed -> indexed.task.id()).collect(Collectors.joining()));
         }
         return texts.contains(normalized);
     }
@@ -108,7 +110,10 @@ final class TaskIndexSegment {
         CachedFilter cached = lastFilter;
         if (cached == null || !cached.conditions().equals(conditions)) {
             cached = new CachedFilter(
-                    conditions, where(conditions.stream().map(TaskIndexSegment::toPredicate).reduce(indexed -> true, Predicate::and)));
+                    conditions,
+                    where(conditions.stream()
+                            .map(TaskIndexSegment::toPredicate)
+                            .reduce(indexed -> true, Predicate::and)));
             lastFilter = cached;
         }
         return cached.matches();

@@ -2,9 +2,9 @@ package org.chancery.engine.inbox;
 
 import java.util.Map;
 import org.chancery.engine.Actor;
-import org.chancery.engine.OrganisationService;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.InboxService.Move;
+import org.chancery.engine.OrganisationService;
 import org.chancery.engine.task.DefaultUserTaskService;
 import org.chancery.engine.task.UserTaskPermissions;
 

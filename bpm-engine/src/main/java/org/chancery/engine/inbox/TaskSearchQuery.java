@@ -24,7 +24,8 @@ final class TaskSearchQuery {
     }
 
     static String normalize(String text) {
-        return IGNORED_CHARACTERS.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
+        return IGNORED_CHARACTERS
+                .matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
                 .replaceAll("")
                 .toLowerCase(Locale.ROOT);
     }
@@ -35,7 +36,9 @@ final class TaskSearchQuery {
             return segment;
         }
         blindIndex.index(segment);
-        return segment.mayContainText(normalized) || segment.containsToken(token) ? segment.where(this::matches) : new TaskIndexSegment(segment.key(), List.of());
+        return segment.mayContainText(normalized) || segment.containsToken(token)
+                ? segment.where(this::matches)
+                : new TaskIndexSegment(segment.key(), List.of());
     }
 
     private boolean matches(IndexedTask indexed) {

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.chancery.engine.persistence.WorkScope;
 import org.chancery.engine.inbox.IndexedTask.SegmentKey;
 import org.chancery.engine.inbox.VisibleTasks.VisibleSegment;
+import org.chancery.engine.persistence.WorkScope;
 import org.chancery.engine.task.ActorAuthority;
 
 /**
@@ -19,7 +19,8 @@ import org.chancery.engine.task.ActorAuthority;
 record TaskVisibilityFilter(ActorAuthority authority) {
 
     List<VisibleSegment> filter(List<TaskIndexSegment> segments) {
-        Set<String> persons = authority.workScopes().stream().map(WorkScope::personId).collect(Collectors.toSet());
+        Set<String> persons =
+                authority.workScopes().stream().map(WorkScope::personId).collect(Collectors.toSet());
         Predicate<IndexedTask> isOwnCase = indexed -> persons.contains(indexed.applicant.orElse(""));
         List<VisibleSegment> visible = new ArrayList<>();
         for (TaskIndexSegment segment : segments) {
@@ -33,10 +34,14 @@ record TaskVisibilityFilter(ActorAuthority authority) {
                 defaultWorkScope.ifPresent(workScope -> visible.add(toVisible(segment, workScope)));
                 continue;
             }
-            Map<Boolean, List<IndexedTask>> byOwnCase = segment.tasks().stream().collect(Collectors.partitioningBy(isOwnCase));
-            defaultWorkScope.ifPresent(workScope -> visible.add(toVisible(new TaskIndexSegment(key, byOwnCase.get(false)), workScope)));
+            Map<Boolean, List<IndexedTask>> byOwnCase =
+                    segment.tasks().stream().collect(Collectors.partitioningBy(isOwnCase));
+            defaultWorkScope.ifPresent(
+                    workScope -> visible.add(toVisible(new TaskIndexSegment(key, byOwnCase.get(false)), workScope)));
             for (IndexedTask indexed : byOwnCase.get(true)) {
-                findWorkScope(key, indexed.applicant).ifPresent(workScope -> visible.add(toVisible(new TaskIndexSegment(key, List.of(indexed)), workScope)));
+                findWorkScope(key, indexed.applicant)
+                        .ifPresent(workScope ->
+                                visible.add(toVisible(new TaskIndexSegment(key, List.of(indexed)), workScope)));
             }
         }
         visible.removeIf(one -> one.segment().tasks().isEmpty());
@@ -44,14 +49,20 @@ record TaskVisibilityFilter(ActorAuthority authority) {
     }
 
     private Optional<WorkScope> findWorkScope(SegmentKey key, Optional<String> applicant) {
-        return authority.workScopesFor(key.assignment(), applicant, workScope -> workScope.covers(key.service(), key::recordedJurisdiction)).stream()
+        return authority
+                .workScopesFor(
+                        key.assignment(),
+                        applicant,
+                        workScope -> workScope.covers(key.service(), key::recordedJurisdiction))
+                .stream()
                 .findFirst();
     }
 
     private VisibleSegment toVisible(TaskIndexSegment segment, WorkScope workScope) {
         SegmentKey key = segment.key();
         Optional<String> principal = Optional.of(workScope.personId());
-        boolean mine = key.assignment().assignee().equals(principal) || key.assignment().isAssignedTo(authority.actor());
+        boolean mine = key.assignment().assignee().equals(principal)
+                || key.assignment().isAssignedTo(authority.actor());
         return new VisibleSegment(
                 segment,
                 mine,

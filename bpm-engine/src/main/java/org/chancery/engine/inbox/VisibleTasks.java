@@ -51,11 +51,14 @@ final class VisibleTasks {
     }
 
     int count(Filter filter) {
-        return matching(filter).mapToInt(visible -> visible.segment().tasks().size()).sum();
+        return matching(filter)
+                .mapToInt(visible -> visible.segment().tasks().size())
+                .sum();
     }
 
     TaskIdSet ids(Filter filter) {
-        return new TaskIdSet(matching(filter).map(visible -> visible.segment().ids()).toList());
+        return new TaskIdSet(
+                matching(filter).map(visible -> visible.segment().ids()).toList());
     }
 
     /** Returns a page, sorting only as many tasks as are needed to reach its end. */

@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
-import org.chancery.engine.persistence.CaseKeyProvider;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -77,7 +77,8 @@ public final class DefaultLoginService implements LoginService {
 
     @Override
     public Optional<String> findFederatedAccount(String person) {
-        return transactions.run(connection -> new LoginRepository(connection, new LoginCipher(keys)).findFederatedAccount(person));
+        return transactions.run(
+                connection -> new LoginRepository(connection, new LoginCipher(keys)).findFederatedAccount(person));
     }
 
     @Override
@@ -119,7 +120,8 @@ public final class DefaultLoginService implements LoginService {
 
     @Override
     public List<Passkey> passkeys(Actor actor) {
-        return transactions.run(connection -> new PasskeyRepository(connection, new LoginCipher(keys)).findByPerson(actor.personId()));
+        return transactions.run(
+                connection -> new PasskeyRepository(connection, new LoginCipher(keys)).findByPerson(actor.personId()));
     }
 
     @Override

@@ -40,7 +40,8 @@ final class LoginCipher {
      */
     byte[] encrypt(String person, String rowId, String text) {
         return key(subjectId(person))
-                .map(key -> PersonalFieldCipher.encrypt(key, rowId, "login", text).ciphertext())
+                .map(key ->
+                        PersonalFieldCipher.encrypt(key, rowId, "login", text).ciphertext())
                 .orElse(new byte[0]);
     }
 

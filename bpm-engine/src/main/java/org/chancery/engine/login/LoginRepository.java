@@ -6,12 +6,12 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.LoginService.AuthMethod;
 import org.chancery.engine.LoginService.Entry;
 import org.chancery.engine.LoginService.FederatedAccount;
+import org.chancery.engine.LoginService.NodeEntry;
 import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.Report;
-import org.chancery.engine.LoginService.NodeEntry;
-import org.chancery.engine.LoginService.AuthMethod;
 import org.chancery.engine.persistence.Jdbc;
 
 /** Accesses the append-only table {@code CH_LOGIN} and {@code CH_LOGIN_GUEST}. */
@@ -54,7 +54,10 @@ record LoginRepository(Connection connection, LoginCipher cipher) {
         String update = "update CH_LOGIN_GUEST set ACCOUNT_ = ? where PERSON_ = ?";
         if (Jdbc.update(connection, update, encrypted, guest.person()) == 0) {
             Jdbc.update(
-                    connection, "insert into CH_LOGIN_GUEST (PERSON_, ACCOUNT_) values (?, ?)", guest.person(), encrypted);
+                    connection,
+                    "insert into CH_LOGIN_GUEST (PERSON_, ACCOUNT_) values (?, ?)",
+                    guest.person(),
+                    encrypted);
         }
     }
 

@@ -9,22 +9,22 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.EngineException.AlreadyDone;
-import org.chancery.engine.EngineException.NotCurrent;
-import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ClusterNodeService.ChangeRequest;
 import org.chancery.engine.ClusterNodeService.State;
 import org.chancery.engine.ClusterNodeService.Step;
 import org.chancery.engine.ClusterNodeService.Version;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.EngineException.AlreadyDone;
+import org.chancery.engine.EngineException.NotCurrent;
+import org.chancery.engine.EngineException.NotFound;
+import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.register.RegisterRepository;
-import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.ClusterMembership.Rejection;
+import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.SignedApproval;
 
 /**
@@ -42,7 +42,8 @@ public final class MembershipApprovalService {
     private final ClusterMembership membership;
     private final SchemaUpgrader upgrader;
 
-    public MembershipApprovalService(TransactionRunner transactions, Clock clock, ClusterMembership membership, SchemaUpgrader upgrader) {
+    public MembershipApprovalService(
+            TransactionRunner transactions, Clock clock, ClusterMembership membership, SchemaUpgrader upgrader) {
         this.transactions = transactions;
         this.clock = clock;
         this.membership = membership;
@@ -57,11 +58,14 @@ public final class MembershipApprovalService {
     public List<ChangeRequest> listChanges() {
         return transactions.run(connection -> {
             MembershipChangeRepository repository = new MembershipChangeRepository(connection);
-            return repository.findRecent().stream().map(proposal -> toChangeRequest(repository, proposal)).toList();
+            return repository.findRecent().stream()
+                    .map(proposal -> toChangeRequest(repository, proposal))
+                    .toList();
         });
     }
 
-    private ChangeRequest toChangeRequest(MembershipChangeRepository repository, MembershipChangeRepository.Proposal proposal) {
+    private ChangeRequest toChangeRequest(
+            MembershipChangeRepository repository, MembershipChangeRepository.Proposal proposal) {
         Optional<MembershipChangeRepository.Decision> decision = repository.findDecision(proposal.number());
         State open = proposal.change().list() == membership.version() ? State.PROPOSED : State.STALE;
         return new ChangeRequest(
@@ -76,7 +80,8 @@ public final class MembershipApprovalService {
     /** Signs the approval of an administrator who confirms on this node after reviewing these changes. */
     public SignedApproval signConfirmation(Actor actor, String number, List<String> changes) {
         requireAdministrator(actor);
-        MembershipChangeRepository.Proposal proposal = transactions.run(connection -> requireProposal(new MembershipChangeRepository(connection), number));
+        MembershipChangeRepository.Proposal proposal =
+                transactions.run(connection -> requireProposal(new MembershipChangeRepository(connection), number));
         if (!proposal.change().changes().equals(changes)) {
             throw new NotPermitted("nodes.other-changes", Map.of());
         }
@@ -99,7 +104,8 @@ public final class MembershipApprovalService {
         rejectIfPresent(membership.validate(change));
         rejectIfPresent(change.upgrade().flatMap(upgrader::validate));
         return runAs(actor, connection -> {
-            String number = new MembershipChangeRepository(connection).propose(change, step(actor, approval.member()), approval);
+            String number = new MembershipChangeRepository(connection)
+                    .propose(change, step(actor, approval.member()), approval);
             CaseEventRecorder.annotate(
                     connection,
                     transition("nodes-proposed")
@@ -149,7 +155,8 @@ public final class MembershipApprovalService {
             decide(repository, proposal, true, step(actor, approval.member()));
             Map<String, Object> members = membership.transitionFields(proposal.change(), proposal.approval(), approval);
             if (members.get("generation") instanceof String generation) {
-                new RegisterRepository(connection).putIfAbsent("group-key", generation, "renewed"); // covered by this record
+                new RegisterRepository(connection)
+                        .putIfAbsent("group-key", generation, "renewed"); // covered by this record
             }
             BusinessTransition approved = transition(ClusterMembership.CHANGE_TYPE);
             members.forEach(approved::with);
@@ -159,17 +166,23 @@ public final class MembershipApprovalService {
         });
     }
 
-    private static void decide(MembershipChangeRepository repository, MembershipChangeRepository.Proposal proposal, boolean approved, Step step) {
+    private static void decide(
+            MembershipChangeRepository repository,
+            MembershipChangeRepository.Proposal proposal,
+            boolean approved,
+            Step step) {
         if (!repository.decide(proposal, approved, step)) {
             throw new NotCurrent(null); // decided concurrently
         }
     }
 
-    private static MembershipChangeRepository.Proposal requireProposal(MembershipChangeRepository repository, String number) {
+    private static MembershipChangeRepository.Proposal requireProposal(
+            MembershipChangeRepository repository, String number) {
         return repository.find(number).orElseThrow(() -> new NotFound("order", number));
     }
 
-    private static MembershipChangeRepository.Proposal requireUndecided(MembershipChangeRepository repository, String number) {
+    private static MembershipChangeRepository.Proposal requireUndecided(
+            MembershipChangeRepository repository, String number) {
         MembershipChangeRepository.Proposal proposal = requireProposal(repository, number);
         repository.findDecision(number).ifPresent(before -> {
             throw new AlreadyDone("nodes.decided", Map.of("by", before.step().by()));

@@ -59,17 +59,22 @@ final class MembershipChangeRepository {
     }
 
     Optional<Proposal> find(String number) {
-        return registers.find(PROPOSALS, number).map(MembershipChangeRepository::fromJson).map(value -> {
-            List<String> changes = new ArrayList<>();
-            for (Optional<String> next = findChangeLine(number, 0); next.isPresent(); next = findChangeLine(number, changes.size())) {
-                changes.add(next.get());
-            }
-            return new Proposal(
-                    number,
-                    new MembershipChange(Long.parseLong(value.get("list")), changes),
-                    toStep(value),
-                    new SignedApproval(value.get("by"), value.get("node"), value.get("signature")));
-        });
+        return registers
+                .find(PROPOSALS, number)
+                .map(MembershipChangeRepository::fromJson)
+                .map(value -> {
+                    List<String> changes = new ArrayList<>();
+                    for (Optional<String> next = findChangeLine(number, 0);
+                            next.isPresent();
+                            next = findChangeLine(number, changes.size())) {
+                        changes.add(next.get());
+                    }
+                    return new Proposal(
+                            number,
+                            new MembershipChange(Long.parseLong(value.get("list")), changes),
+                            toStep(value),
+                            new SignedApproval(value.get("by"), value.get("node"), value.get("signature")));
+                });
     }
 
     private Optional<String> findChangeLine(String number, int line) {
@@ -99,7 +104,9 @@ final class MembershipChangeRepository {
                 "person", step.by(),
                 "at", step.at().toString(),
                 "node", step.node()));
-        return (!approved || registers.putIfAbsent(LISTS, String.valueOf(change.change().list()), change.number()))
+        return (!approved
+                        || registers.putIfAbsent(
+                                LISTS, String.valueOf(change.change().list()), change.number()))
                 && registers.putIfAbsent(DECISIONS, change.number(), value);
     }
 

@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.ClusterNodeService;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.gate.ActiveSchemaVersion;
+import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.rowimage.SchemaVersions;
-import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.ClusterMembership.Rejection;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerException;
 
 /**
  * Activates newer schema versions (ADR 0030). In a cluster, this needs the approval of two administrators, and every
@@ -42,7 +42,10 @@ public final class SchemaUpgrader implements Runnable {
 
     /** @param main supplies the main shard's active version; empty for the main shard itself */
     public SchemaUpgrader(
-            TransactionRunner transactions, Clock clock, Optional<ClusterMessaging> members, Supplier<Optional<Integer>> main) {
+            TransactionRunner transactions,
+            Clock clock,
+            Optional<ClusterMessaging> members,
+            Supplier<Optional<Integer>> main) {
         this.transactions = transactions;
         this.clock = clock;
         this.members = members;
@@ -56,7 +59,9 @@ public final class SchemaUpgrader implements Runnable {
     }
 
     private static byte[] hash(int version) {
-        return version > VERSIONS.latest() ? new byte[0] : VERSIONS.hash(version).getBytes(StandardCharsets.US_ASCII);
+        return version > VERSIONS.latest()
+                ? new byte[0]
+                : VERSIONS.hash(version).getBytes(StandardCharsets.US_ASCII);
     }
 
     public ClusterNodeService.Version version() {

@@ -3,8 +3,8 @@ package org.chancery.engine.membership;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ClusterNodeService;
+import org.chancery.engine.EngineException.NotPermitted;
 
 /** The node service outside a cluster. Rejects all membership changes. */
 public record StandaloneClusterNodeService(SchemaUpgrader upgrader) implements ClusterNodeService {

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.CaseLeafRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.shard.ShardReplica;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.shard.ShardIdScheme;
+import org.chancery.engine.shard.ShardReplica;
 import org.chancery.ledger.Leaf;
 
 /**
@@ -48,7 +48,8 @@ record CaseMessage(String id, String name, Leaf leaf, int position, String recip
             String name,
             String recipient,
             Map<String, Object> fields) {
-        BusinessTransition sent = sender.newTransition(SENT).with("message", envelope.id()).with("name", name);
+        BusinessTransition sent =
+                sender.newTransition(SENT).with("message", envelope.id()).with("name", name);
         fields.forEach((field, value) -> sent.withPrivateValue(FACT + field, value));
         return sent.withPrivateValue(FACT + SENDER, envelope.sender()).withPrivateValue(FACT + RECIPIENT, recipient);
     }
@@ -60,7 +61,8 @@ record CaseMessage(String id, String name, Leaf leaf, int position, String recip
         return from.read(rows -> new CaseLeafRepository(rows).findByCase(envelope.sender())).reversed().stream()
                 .map(from.ledger()::leaf)
                 .flatMap(leaf -> findIn(from, leaf, envelope.id()).stream())
-                .filter(message -> ShardIdScheme.shardOfCase(message.recipient()).equals(envelope.shard()))
+                .filter(message ->
+                        ShardIdScheme.shardOfCase(message.recipient()).equals(envelope.shard()))
                 .findFirst()
                 .orElseThrow(() -> new EngineException.Failed("no record contains the message " + envelope.id(), null));
     }
@@ -76,7 +78,8 @@ record CaseMessage(String id, String name, Leaf leaf, int position, String recip
                     from.withheld(leaf, position)
                             .forEach((path, value) -> fields.put(path.substring(FACT.length()), value));
                     String recipient = String.valueOf(fields.remove(RECIPIENT));
-                    return new CaseMessage(id, recorded.get(position).path("name").asText(), leaf, position, recipient, fields);
+                    return new CaseMessage(
+                            id, recorded.get(position).path("name").asText(), leaf, position, recipient, fields);
                 });
     }
 

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardReplica;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.impl.context.Context;
@@ -33,7 +33,11 @@ final class CaseMessageCorrelator {
     private final DeploymentResourceCache files;
     private final InstantSource clock;
 
-    CaseMessageCorrelator(TransactionRunner transactions, RuntimeService runtime, DeploymentResourceCache files, InstantSource clock) {
+    CaseMessageCorrelator(
+            TransactionRunner transactions,
+            RuntimeService runtime,
+            DeploymentResourceCache files,
+            InstantSource clock) {
         this.transactions = transactions;
         this.runtime = runtime;
         this.files = files;
@@ -44,7 +48,8 @@ final class CaseMessageCorrelator {
     boolean tryDeliver(ShardReplica from, CaseMessage message) {
         UUID record = UUID.randomUUID();
         try {
-            return CommandIdContext.runWith(record, () -> transactions.run(connection -> correlate(connection, from, message, record)));
+            return CommandIdContext.runWith(
+                    record, () -> transactions.run(connection -> correlate(connection, from, message, record)));
         } catch (EngineException.Failed | EngineException.NotPermitted | EngineException.InvalidInput failure) {
             transactions.run(connection -> raiseIncident(connection, message, failure));
             throw failure;
@@ -62,8 +67,10 @@ final class CaseMessageCorrelator {
         if (!new MailboxRepository(connection).recordOutcome(message.id(), record)) {
             return true;
         }
-        BusinessTransition transition = rejection.map(reason -> new BusinessTransition(CaseMessage.REJECTED, clock.instant()).with("reason", reason))
-                .orElseGet(() -> new CaseEventRecorder(connection, file.get().rootId()).newTransition(CaseMessage.RECEIVED));
+        BusinessTransition transition = rejection
+                .map(reason -> new BusinessTransition(CaseMessage.REJECTED, clock.instant()).with("reason", reason))
+                .orElseGet(() ->
+                        new CaseEventRecorder(connection, file.get().rootId()).newTransition(CaseMessage.RECEIVED));
         CaseEventRecorder.annotate(connection, from.cite(message.leaf(), message.annotate(transition)));
         waiting.ifPresent(subscription -> deliver(message, subscription));
         return true;
@@ -100,7 +107,8 @@ final class CaseMessageCorrelator {
                 .findByNumber(message.recipient())
                 .flatMap(file -> findSubscription(file, message))
                 .filter(subscription -> findIncidents(message).isEmpty())
-                .map(subscription -> runtime.createIncident(INCIDENT, findActiveExecution(subscription), message.id(), failure.code()));
+                .map(subscription -> runtime.createIncident(
+                        INCIDENT, findActiveExecution(subscription), message.id(), failure.code()));
     }
 
     /** An incident needs an activity, but the execution of a scope-level subscription has none itself. */

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.RedactedException;
 import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.gate.RedactedException;
 import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.JurisdictionMap;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardReplica;
@@ -55,7 +55,8 @@ public final class CrossShardMessageRelay implements Runnable {
         failedBefore = Set.copyOf(failed);
         failed.clear();
         shard.replicas().all().forEach(from -> attempt("the shard " + from.name(), () -> receiveFrom(from)));
-        outgoing(shard.replica()).forEach(envelope -> attempt("the message " + envelope.id(), () -> acknowledge(envelope)));
+        outgoing(shard.replica())
+                .forEach(envelope -> attempt("the message " + envelope.id(), () -> acknowledge(envelope)));
     }
 
     private void receiveFrom(ShardReplica from) {
@@ -80,17 +81,20 @@ public final class CrossShardMessageRelay implements Runnable {
     private void acknowledge(MailboxRepository.Envelope envelope) {
         shard.replicas()
                 .find(responsibleShard(envelope))
-                .ifPresent(to -> findOutcome(to, envelope).ifPresent(outcomeId -> acknowledge(envelope, to, outcomeId)));
+                .ifPresent(
+                        to -> findOutcome(to, envelope).ifPresent(outcomeId -> acknowledge(envelope, to, outcomeId)));
     }
 
     private void acknowledge(MailboxRepository.Envelope envelope, ShardReplica to, UUID outcomeId) {
         CaseMessage message = CaseMessage.read(shard.replica(), envelope);
-        Leaf outcomeLeaf = to.ledger().leaf(to.ledger().find(outcomeId).orElseThrow().index());
+        Leaf outcomeLeaf =
+                to.ledger().leaf(to.ledger().find(outcomeId).orElseThrow().index());
         transactions.run(connection -> {
             boolean first = new MailboxRepository(connection).dequeue(envelope.id());
             if (first) {
-                CaseEntity file =
-                        new CaseRepository(connection).findByNumber(envelope.sender()).orElseThrow();
+                CaseEntity file = new CaseRepository(connection)
+                        .findByNumber(envelope.sender())
+                        .orElseThrow();
                 CaseEventRecorder sender = new CaseEventRecorder(connection, file.rootId());
                 BusinessTransition transition = message.findRejection(to, outcomeLeaf)
                         .map(reason -> sender.newTransition("message-returned").with("reason", reason))
@@ -105,7 +109,8 @@ public final class CrossShardMessageRelay implements Runnable {
         return shard.replicas()
                 .find(envelope.shard())
                 .map(ShardReplica::name)
-                .orElseGet(() -> envelope.responsibleShard(shard.replicas().main().read(JurisdictionMap::read)));
+                .orElseGet(
+                        () -> envelope.responsibleShard(shard.replicas().main().read(JurisdictionMap::read)));
     }
 
     private static List<MailboxRepository.Envelope> outgoing(ShardReplica from) {

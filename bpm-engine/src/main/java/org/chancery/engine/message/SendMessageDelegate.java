@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.model.MessageDeclarations;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.model.MessageDeclarations;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardIdScheme;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
@@ -54,13 +54,17 @@ public final class SendMessageDelegate implements JavaDelegate {
                 new CaseEventRecorder(connection, ((ExecutionEntity) execution).getRootProcessInstanceId());
         Map<String, Object> fields = values(execution, model.fieldsAt(execution.getCurrentActivityId()));
         sender.add(CaseMessage.sentTransition(sender, envelope, sending.name(), recipient, fields)
-                .with("shard", envelope.responsibleShard(shard.jurisdictions(connection)))); // a known shard name, never user input
+                .with(
+                        "shard",
+                        envelope.responsibleShard(
+                                shard.jurisdictions(connection)))); // a known shard name, never user input
     }
 
     private static Map<String, Object> values(DelegateExecution execution, Set<String> names) {
         Map<String, Object> values = new HashMap<>();
         for (String name : names) {
-            Optional.ofNullable(execution.getVariable(name)).ifPresent(value -> values.put(name, toMessageValue(value)));
+            Optional.ofNullable(execution.getVariable(name))
+                    .ifPresent(value -> values.put(name, toMessageValue(value)));
         }
         return values;
     }

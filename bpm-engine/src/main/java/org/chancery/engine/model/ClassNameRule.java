@@ -40,11 +40,13 @@ final class ClassNameRule implements ModelRule {
                 .flatMap(name -> attributeValues(element, name))
                 .map(value -> finding(file, element, "model.class", Map.of("class", value)));
         // a form field validator names a class or bean, and runs on every submission
-        boolean validator = BpmnDom.isExtension(element, "constraint") && "validator".equals(element.getAttribute("name"));
+        boolean validator =
+                BpmnDom.isExtension(element, "constraint") && "validator".equals(element.getAttribute("name"));
         return validator
                 ? Stream.concat(
                         attributes,
-                        Stream.of(finding(file, element, "model.class", Map.of("class", element.getAttribute("config")))))
+                        Stream.of(
+                                finding(file, element, "model.class", Map.of("class", element.getAttribute("config")))))
                 : attributes;
     }
 

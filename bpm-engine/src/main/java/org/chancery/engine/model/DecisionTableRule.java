@@ -3,8 +3,8 @@ package org.chancery.engine.model;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.chancery.engine.ModelCheckService.Result;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ModelCheckService.Result;
 import org.chancery.engine.dmnanalysis.DecisionTableChecker;
 
 /** Reports the findings of the {@linkplain DecisionTableChecker decision table analysis}. */
@@ -21,6 +21,7 @@ enum DecisionTableRule implements ModelRule {
     @Override
     public Stream<Finding> check(ParsedDeployment files) {
         DecisionTableChecker check = new DecisionTableChecker();
-        return files.decisions().stream().flatMap(file -> selector.apply(check.check(file.name(), file.root())).stream());
+        return files.decisions().stream()
+                .flatMap(file -> selector.apply(check.check(file.name(), file.root())).stream());
     }
 }

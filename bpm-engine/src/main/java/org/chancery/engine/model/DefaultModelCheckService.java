@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.persistence.TransactionRunner;
 
@@ -25,12 +25,14 @@ public final class DefaultModelCheckService implements ModelCheckService {
     private final List<ModelRule> releaseRules;
 
     /** @param authorizer throws if the actor is not authorised */
-    public DefaultModelCheckService(TransactionRunner transactions, ModelRuleChecker checker, EngineConfig config, Consumer<Actor> authorizer) {
+    public DefaultModelCheckService(
+            TransactionRunner transactions, ModelRuleChecker checker, EngineConfig config, Consumer<Actor> authorizer) {
         this.transactions = transactions;
         this.checker = checker;
         this.authorizer = authorizer;
         // Without a calendar there are no legal clocks, so the public service rules do not apply.
-        this.releaseRules = config.businessCalendar().isPresent() ? List.of(new PublicServiceRule(config.services())) : List.of();
+        this.releaseRules =
+                config.businessCalendar().isPresent() ? List.of(new PublicServiceRule(config.services())) : List.of();
     }
 
     @Override

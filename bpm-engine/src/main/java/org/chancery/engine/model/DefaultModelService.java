@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ModelService;
+import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.identity.ActorContext;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.RepositoryService;
 import org.operaton.bpm.engine.history.UserOperationLogEntry;
@@ -128,7 +128,8 @@ public final class DefaultModelService implements ModelService {
     /** @return the deployment id; that of an existing deployment if nothing has changed */
     private String insert(String name, Map<String, byte[]> resources) {
         engine.getIdentityService()
-                .setAuthenticatedUserId(ActorContext.current().map(Actor::personId).orElse(null));
+                .setAuthenticatedUserId(
+                        ActorContext.current().map(Actor::personId).orElse(null));
         try {
             DeploymentBuilder deployment = repository
                     .createDeployment()

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.model.lint.BpmnLinter;
+import org.chancery.engine.persistence.Jdbc;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.history.UserOperationLogEntry;
 import org.operaton.bpm.engine.repository.DeploymentBuilder;
@@ -49,7 +49,8 @@ public record DeploymentHistory(ProcessEngine engine, DeploymentResourceCache fi
     }
 
     public static Optional<ModelRevisionRef.DeployedVersion> findLatest(Connection connection, String process) {
-        return Jdbc.query(connection, "select VERSION_ from ACT_RE_PROCDEF where KEY_ = ?", row -> row.getInt(1), process)
+        return Jdbc.query(
+                        connection, "select VERSION_ from ACT_RE_PROCDEF where KEY_ = ?", row -> row.getInt(1), process)
                 .stream()
                 .max(Integer::compare)
                 .map(version -> new ModelRevisionRef.DeployedVersion(process, version));
@@ -69,7 +70,9 @@ public record DeploymentHistory(ProcessEngine engine, DeploymentResourceCache fi
 
     /** Returns the keys of the processes that Operaton would deploy from the readable files. */
     public static List<String> processKeys(ModelFiles files) {
-        return parseReadable(files, ".bpmn").flatMap(DeploymentHistory::processKeys).toList();
+        return parseReadable(files, ".bpmn")
+                .flatMap(DeploymentHistory::processKeys)
+                .toList();
     }
 
     static Stream<String> processKeys(ModelFile file) {
@@ -98,18 +101,21 @@ public record DeploymentHistory(ProcessEngine engine, DeploymentResourceCache fi
      * Returns the keys of definitions that the draft would replace although they were not deployed with its base
      * version. A decision table shared by two services is excluded as long as it is unchanged.
      */
-    public List<String> findConflictingKeys(Connection connection, Optional<ModelRevisionRef.DeployedVersion> base, ModelFiles draft) {
+    public List<String> findConflictingKeys(
+            Connection connection, Optional<ModelRevisionRef.DeployedVersion> base, ModelFiles draft) {
         Optional<String> baseDeployment = base.flatMap(version -> findDeploymentId(connection, version));
         Predicate<Source> other = source -> !baseDeployment.equals(Optional.of(source.findDeploymentId()));
         Stream<String> processes = processKeys(draft).stream()
-                .filter(key -> findSource(connection, PROCESSES, key).filter(other).isPresent());
+                .filter(key ->
+                        findSource(connection, PROCESSES, key).filter(other).isPresent());
         Stream<String> decisions = parseReadable(draft, ".dmn")
                 .flatMap(file -> decisionKeys(file)
                         .filter(key -> findSource(connection, DECISIONS, key)
                                 .filter(other)
                                 .flatMap(source -> files.text(source.findDeploymentId(), source.file()))
                                 .filter(text -> !text.equals(draft.texts().get(file.name())))
-                                .filter(text -> !baseDeployment.flatMap(id -> files.text(id, file.name()))
+                                .filter(text -> !baseDeployment
+                                        .flatMap(id -> files.text(id, file.name()))
                                         .equals(Optional.of(text)))
                                 .isPresent()));
         return Stream.concat(processes, decisions).toList();

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.RecordDigests;
@@ -84,7 +84,8 @@ public final class DeploymentResourceCache {
                 .filter(name -> name.endsWith(".dmn"))
                 .map(name -> parseModel(name, deployed))
                 .toList();
-        ProcessOutline outline = ProcessOutline.of(parseModel(definition.getResourceName(), deployed), definition.getKey(), decisions);
+        ProcessOutline outline =
+                ProcessOutline.of(parseModel(definition.getResourceName(), deployed), definition.getKey(), decisions);
         outlines.put(definitionId, outline);
         return outline;
     }
@@ -160,7 +161,8 @@ public final class DeploymentResourceCache {
         ProcessDefinition definition = repository.getProcessDefinition(definitionId);
         Map<String, String> resources = new HashMap<>();
         files(definition.getDeploymentId()).forEach((name, content) -> {
-            if (name.equals(definition.getResourceName()) || MESSAGE_BUNDLE.matcher(name).matches()) {
+            if (name.equals(definition.getResourceName())
+                    || MESSAGE_BUNDLE.matcher(name).matches()) {
                 resources.put(name, new String(content, StandardCharsets.UTF_8));
             }
         });

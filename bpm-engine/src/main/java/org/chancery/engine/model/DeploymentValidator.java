@@ -11,8 +11,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.model.lint.BpmnLinter;
 import org.operaton.bpm.dmn.engine.DmnEngineException;
 import org.operaton.bpm.engine.ParseException;
@@ -131,7 +129,8 @@ final class DeploymentValidator {
                     .sourceInputStream(new ByteArrayInputStream(content))
                     .name(name);
             parse.execute();
-            return parse.getProcessDefinitions().stream().flatMap(process -> ActivityBehaviorAllowlist.check(name, process));
+            return parse.getProcessDefinitions().stream()
+                    .flatMap(process -> ActivityBehaviorAllowlist.check(name, process));
         } catch (ParseException e) {
             return e.getResourceReports().stream()
                     .flatMap(report -> report.getErrors().stream())

@@ -15,6 +15,7 @@ final class DocumentAccessRule implements ModelRule {
                 .flatMap(file -> BpmnDom.walk(file.root())
                         .flatMap(element -> BpmnDom.property(element, ProcessMetadata.OPENS_DOCUMENTS).stream()
                                 .filter(value -> !BpmnDom.is(element, "userTask") || !value.matches("true|false"))
-                                .map(value -> finding(file, element, "model.opens-documents", Map.of("value", value)))));
+                                .map(value ->
+                                        finding(file, element, "model.opens-documents", Map.of("value", value)))));
     }
 }

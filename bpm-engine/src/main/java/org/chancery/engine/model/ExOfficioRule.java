@@ -25,7 +25,10 @@ final class ExOfficioRule implements ModelRule {
 
     private static boolean hasApplicant(Element element) {
         return BpmnDom.is(element, "process") && element.getAttribute("id").equals(RatingService.FOLLOW_UP)
-                || BpmnDom.is(element, "startEvent") && FormReference.of(element).isPresent()
-                || BpmnDom.extension(element, "assignee").map(String::strip).equals(Optional.of(TaskAssignmentRule.APPLICANT));
+                || BpmnDom.is(element, "startEvent")
+                        && FormReference.of(element).isPresent()
+                || BpmnDom.extension(element, "assignee")
+                        .map(String::strip)
+                        .equals(Optional.of(TaskAssignmentRule.APPLICANT));
     }
 }

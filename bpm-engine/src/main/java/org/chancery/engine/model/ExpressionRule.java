@@ -22,11 +22,11 @@ final class ExpressionRule implements ModelRule {
     @Override
     public Stream<Finding> check(ParsedDeployment files) {
         Stream<Finding> processes = files.processes().stream()
-                .flatMap(file ->
-                        BpmnDom.walk(file.root()).flatMap(element -> texts(element).flatMap(text -> checkProcessText(file, element, text))));
+                .flatMap(file -> BpmnDom.walk(file.root())
+                        .flatMap(element -> texts(element).flatMap(text -> checkProcessText(file, element, text))));
         Stream<Finding> decisions = files.decisions().stream()
-                .flatMap(file ->
-                        BpmnDom.walk(file.root()).flatMap(element -> texts(element).flatMap(text -> checkDecisionText(file, element, text))));
+                .flatMap(file -> BpmnDom.walk(file.root())
+                        .flatMap(element -> texts(element).flatMap(text -> checkDecisionText(file, element, text))));
         return Stream.concat(processes, decisions);
     }
 
@@ -45,7 +45,8 @@ final class ExpressionRule implements ModelRule {
 
     /** Only the element's own text is FEEL; its attributes are still JUEL. */
     private static boolean isFeel(Element element, String text) {
-        boolean feel = "feel".equals(element.getAttribute("language")) || "feel".equals(element.getAttribute("scriptFormat"));
+        boolean feel =
+                "feel".equals(element.getAttribute("language")) || "feel".equals(element.getAttribute("scriptFormat"));
         return feel && text.equals(ownText(element));
     }
 

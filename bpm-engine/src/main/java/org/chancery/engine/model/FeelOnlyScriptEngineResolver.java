@@ -60,7 +60,8 @@ public final class FeelOnlyScriptEngineResolver extends DefaultScriptEngineResol
         }
 
         private static ProcessEngineException notInline(String location) {
-            return new ProcessEngineException("The script in '" + location + "' is not allowed: scripts must be inline");
+            return new ProcessEngineException(
+                    "The script in '" + location + "' is not allowed: scripts must be inline");
         }
     }
 

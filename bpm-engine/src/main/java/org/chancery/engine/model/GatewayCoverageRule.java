@@ -62,7 +62,8 @@ final class GatewayCoverageRule implements ModelRule {
     }
 
     /** @param cache the values of each requested output, since many steps may use the same large table */
-    private record PossibleValues(ParsedDeployment files, Map<String, DecisionModel> tables, Map<String, List<String>> cache) {
+    private record PossibleValues(
+            ParsedDeployment files, Map<String, DecisionModel> tables, Map<String, List<String>> cache) {
 
         /** Returns the strings that a step may assign to a variable; empty if unknown. */
         Stream<String> of(Element step, String variable) {

@@ -15,10 +15,11 @@ final class InboxColumnRule implements ModelRule {
         return files.processes().stream()
                 .flatMap(file -> BpmnDom.children(file.root())
                         .filter(element -> BpmnDom.is(element, "process"))
-                        .filter(element ->
-                                BpmnDom.property(element, ProcessMetadata.INBOX_COLUMNS).isPresent())
+                        .filter(element -> BpmnDom.property(element, ProcessMetadata.INBOX_COLUMNS)
+                                .isPresent())
                         .flatMap(process -> invalidColumns(files, ProcessMetadata.of(file, process.getAttribute("id")))
-                                .map(key -> ModelRule.finding(file, process, "model.inbox-column", Map.of("name", key)))));
+                                .map(key ->
+                                        ModelRule.finding(file, process, "model.inbox-column", Map.of("name", key)))));
     }
 
     private static Stream<String> invalidColumns(ParsedDeployment files, ProcessMetadata process) {

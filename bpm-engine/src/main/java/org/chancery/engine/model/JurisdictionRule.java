@@ -14,8 +14,10 @@ final class JurisdictionRule implements ModelRule {
                 .flatMap(file -> BpmnDom.children(file.root())
                         .filter(element -> BpmnDom.is(element, "process"))
                         .flatMap(process -> BpmnDom.property(process, ProcessMetadata.JURISDICTION).stream()
-                                .filter(key -> !isValidRoutingField(files, ProcessMetadata.of(file, process.getAttribute("id")), key))
-                                .map(key -> ModelRule.finding(file, process, "model.jurisdiction", Map.of("name", key)))));
+                                .filter(key -> !isValidRoutingField(
+                                        files, ProcessMetadata.of(file, process.getAttribute("id")), key))
+                                .map(key ->
+                                        ModelRule.finding(file, process, "model.jurisdiction", Map.of("name", key)))));
     }
 
     private static boolean isValidRoutingField(ParsedDeployment files, ProcessMetadata process, String key) {

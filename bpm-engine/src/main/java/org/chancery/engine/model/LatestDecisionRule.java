@@ -14,7 +14,8 @@ final class LatestDecisionRule implements ModelRule {
     public Stream<Finding> check(ParsedDeployment files) {
         return files.processes().stream()
                 .flatMap(file -> BpmnDom.walk(file.root())
-                        .filter(element -> BpmnDom.extension(element, "decisionRef").isPresent())
+                        .filter(element ->
+                                BpmnDom.extension(element, "decisionRef").isPresent())
                         .filter(element -> BpmnDom.extension(element, "decisionRefBinding")
                                 .orElse("latest")
                                 .equals("latest"))

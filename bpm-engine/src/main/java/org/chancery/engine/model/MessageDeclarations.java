@@ -32,7 +32,8 @@ public record MessageDeclarations(Map<String, OutgoingMessage> outgoing, Map<Str
         Map<String, Set<String>> fields = new HashMap<>();
         BpmnDom.walk(process).forEach(at -> {
             parseOutgoing(file, at).ifPresent(message -> outgoing.put(owner(at).getAttribute("id"), message));
-            BpmnDom.property(at, FIELDS).ifPresent(names -> fields.put(at.getAttribute("id"), PublicFacts.parseNames(names)));
+            BpmnDom.property(at, FIELDS)
+                    .ifPresent(names -> fields.put(at.getAttribute("id"), PublicFacts.parseNames(names)));
         });
         return new MessageDeclarations(outgoing, fields);
     }
@@ -54,7 +55,8 @@ public record MessageDeclarations(Map<String, OutgoingMessage> outgoing, Map<Str
             return Optional.empty();
         }
         return BpmnDom.children(file.root())
-                .filter(one -> BpmnDom.is(one, "message") && one.getAttribute("id").equals(at.getAttribute("messageRef")))
+                .filter(one ->
+                        BpmnDom.is(one, "message") && one.getAttribute("id").equals(at.getAttribute("messageRef")))
                 .map(message -> message.getAttribute("name"))
                 .filter(name -> !name.isBlank() && name.length() <= MAX_NAME_LENGTH)
                 .findFirst()

@@ -15,6 +15,7 @@ final class MessageRule implements ModelRule {
                         .filter(element -> MessageDeclarations.parseOutgoing(file, element)
                                 .filter(sending -> !files.personalFields().contains(sending.recipient()))
                                 .isEmpty())
-                        .map(element -> ModelRule.finding(file, MessageDeclarations.owner(element), "model.message", Map.of())));
+                        .map(element -> ModelRule.finding(
+                                file, MessageDeclarations.owner(element), "model.message", Map.of())));
     }
 }

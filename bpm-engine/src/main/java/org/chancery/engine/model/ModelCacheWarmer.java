@@ -35,7 +35,8 @@ public final class ModelCacheWarmer {
                     .eval("not(1 + 1 > 2 or \"a\" = \"b\")");
         } catch (ScriptException | RuntimeException e) {
             LOG.info(
-                    "Cache warm-up failed; models will be loaded on first use: {}", e.getClass().getName());
+                    "Cache warm-up failed; models will be loaded on first use: {}",
+                    e.getClass().getName());
         }
     }
 }

@@ -40,7 +40,8 @@ public record ModelFile(String name, Element root) {
             return new ModelFile(name, ModelXmlParser.parse(content));
         } catch (SAXParseException e) {
             if (e.getMessage().contains(TOO_DEEP)) {
-                throw new UnreadableModelException(new Finding(name, "", "model.too-deep", Map.of("max", MAX_DEPTH)), e);
+                throw new UnreadableModelException(
+                        new Finding(name, "", "model.too-deep", Map.of("max", MAX_DEPTH)), e);
             }
             String code = e.getMessage().contains("DOCTYPE") ? "model.doctype" : "model.malformed";
             throw new UnreadableModelException(

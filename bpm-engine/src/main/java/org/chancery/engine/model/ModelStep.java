@@ -16,7 +16,8 @@ import org.w3c.dom.Element;
  * @param target the target duration
  * @param template the template handler that it calls; empty if there is none or it is misconfigured
  */
-public record ModelStep(String id, String name, String kind, Optional<Duration> target, Optional<TemplateHandler> template) {
+public record ModelStep(
+        String id, String name, String kind, Optional<Duration> target, Optional<TemplateHandler> template) {
 
     /** Extension property of a step: an ISO 8601 duration in days, hours, minutes and seconds, e.g. {@code PT4H}. */
     static final String TARGET = "targetDuration";
@@ -58,7 +59,8 @@ public record ModelStep(String id, String name, String kind, Optional<Duration> 
     static Optional<Duration> parseTarget(String value) {
         try {
             return Optional.of(Duration.parse(value))
-                    .filter(target -> target.isPositive() && target.compareTo(MAX_TARGET) <= 0 && target.toMillis() > 0);
+                    .filter(target ->
+                            target.isPositive() && target.compareTo(MAX_TARGET) <= 0 && target.toMillis() > 0);
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }

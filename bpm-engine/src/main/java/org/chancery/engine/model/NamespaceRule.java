@@ -33,12 +33,14 @@ final class NamespaceRule implements ModelRule {
                         .flatMap(file -> Stream.concat(checkElements(file, file.root()), checkAttributes(file))),
                 files.decisions().stream()
                         .flatMap(file -> Stream.concat(
-                                BpmnDom.walk(file.root()).flatMap(element -> checkNamespace(file, element, element)), checkAttributes(file))));
+                                BpmnDom.walk(file.root()).flatMap(element -> checkNamespace(file, element, element)),
+                                checkAttributes(file))));
     }
 
     private static Stream<Finding> checkAttributes(ModelFile file) {
         return BpmnDom.walk(file.root())
-                .flatMap(element -> BpmnDom.attributes(element).flatMap(attribute -> checkNamespace(file, element, attribute)));
+                .flatMap(element ->
+                        BpmnDom.attributes(element).flatMap(attribute -> checkNamespace(file, element, attribute)));
     }
 
     private static Stream<Finding> checkNamespace(ModelFile file, Element element, Node node) {

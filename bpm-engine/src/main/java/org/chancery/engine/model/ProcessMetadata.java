@@ -98,10 +98,14 @@ public record ProcessMetadata(
                 workerResults.put(BpmnDom.ownerId(element), PublicFacts.parseNames(element.getAttribute("value")));
             } else if (BpmnDom.isExtension(element, "property") && WORKER_INPUTS.equals(element.getAttribute("name"))) {
                 workerInputs.put(BpmnDom.ownerId(element), PublicFacts.parseNames(element.getAttribute("value")));
-            } else if (BpmnDom.isExtension(element, "property") && RETENTION_DAYS.equals(element.getAttribute("name"))) {
+            } else if (BpmnDom.isExtension(element, "property")
+                    && RETENTION_DAYS.equals(element.getAttribute("name"))) {
                 retention = parseDays(element.getAttribute("value"));
             } else if (BpmnDom.is(element, "sequenceFlow")) {
-                flows.add(new Flow(element.getAttribute("id"), element.getAttribute("sourceRef"), element.getAttribute("targetRef")));
+                flows.add(new Flow(
+                        element.getAttribute("id"),
+                        element.getAttribute("sourceRef"),
+                        element.getAttribute("targetRef")));
             } else if (BpmnDom.is(element, "userTask")) {
                 FormReference.of(element).ifPresent(form -> taskForms.put(element.getAttribute("id"), form));
                 taskGroups.put(element.getAttribute("id"), candidateGroups(element));
@@ -112,8 +116,8 @@ public record ProcessMetadata(
             }
         }
         Set<String> errors = BpmnDom.walk(file.root())
-                .filter(element ->
-                        BpmnDom.is(element, "error") && !element.getAttribute("errorCode").isBlank())
+                .filter(element -> BpmnDom.is(element, "error")
+                        && !element.getAttribute("errorCode").isBlank())
                 .map(element -> element.getAttribute("errorCode"))
                 .collect(Collectors.toUnmodifiableSet());
         return new ProcessMetadata(

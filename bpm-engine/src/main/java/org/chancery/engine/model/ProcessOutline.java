@@ -84,7 +84,9 @@ public record ProcessOutline(Map<String, Step> steps, Set<String> controlTerms, 
         Map<String, Step> steps = new LinkedHashMap<>();
         Set<String> separatedSteps = separatedSteps(process);
         BpmnDom.walk(process)
-                .forEach(element -> classify(element).map(kind -> toStep(element, separatedSteps.contains(element.getAttribute("id")) ? Kind.TASK : kind))
+                .forEach(element -> classify(element)
+                        .map(kind ->
+                                toStep(element, separatedSteps.contains(element.getAttribute("id")) ? Kind.TASK : kind))
                         .ifPresent(step -> steps.put(step.id(), step)));
         Set<String> controlTerms = new HashSet<>();
         Stream.concat(
@@ -158,7 +160,9 @@ public record ProcessOutline(Map<String, Step> steps, Set<String> controlTerms, 
     }
 
     private static Optional<Element> child(Element element, String name) {
-        return BpmnDom.children(element).filter(child -> BpmnDom.is(child, name)).findFirst();
+        return BpmnDom.children(element)
+                .filter(child -> BpmnDom.is(child, name))
+                .findFirst();
     }
 
     private static Stream<String> controlTerms(Element element) {

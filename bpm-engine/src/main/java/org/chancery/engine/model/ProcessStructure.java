@@ -16,6 +16,7 @@ public record ProcessStructure(ProcessOutline outline, ProcessMetadata process) 
         return DeploymentHistory.parseReadable(files, ".bpmn")
                 .filter(file -> DeploymentHistory.processKeys(file).anyMatch(key::equals))
                 .findFirst()
-                .map(file -> new ProcessStructure(ProcessOutline.of(file, key, List.of()), ProcessMetadata.of(file, key)));
+                .map(file ->
+                        new ProcessStructure(ProcessOutline.of(file, key, List.of()), ProcessMetadata.of(file, key)));
     }
 }

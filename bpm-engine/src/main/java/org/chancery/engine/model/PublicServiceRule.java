@@ -26,7 +26,8 @@ final class PublicServiceRule implements ModelRule {
     private final Map<String, Effects> handlerEffects = new HashMap<>();
 
     PublicServiceRule(List<ServiceBundle> bundles) {
-        bundles.forEach(service -> service.handlers().forEach((name, handler) -> handlerEffects.put(name, handler.effects())));
+        bundles.forEach(
+                service -> service.handlers().forEach((name, handler) -> handlerEffects.put(name, handler.effects())));
     }
 
     @Override
@@ -38,7 +39,8 @@ final class PublicServiceRule implements ModelRule {
             fileOf.put(file.root(), file);
             processes(file).forEach(process -> {
                 processes.put(process.getAttribute("id"), process);
-                TemplateRule.parseAll(process).forEach((id, template) -> templates.put(file.name() + "#" + id, template));
+                TemplateRule.parseAll(process)
+                        .forEach((id, template) -> templates.put(file.name() + "#" + id, template));
             });
         }
         Function<Element, ModelFile> file =
@@ -48,12 +50,13 @@ final class PublicServiceRule implements ModelRule {
                         .map(TemplateHandler::effects)
                         .stream(),
                 calledHandlers(element).flatMap(name -> Stream.ofNullable(handlerEffects.get(name))));
-        boolean hasFollowUp =
-                processes.containsKey(RatingService.FOLLOW_UP) || files.isDeployed().test(RatingService.FOLLOW_UP);
+        boolean hasFollowUp = processes.containsKey(RatingService.FOLLOW_UP)
+                || files.isDeployed().test(RatingService.FOLLOW_UP);
         ReachabilityGraph.Budget budget = new ReachabilityGraph.Budget();
         Function<Element, Stream<Violation>> violations = process -> {
             try {
-                return new ServiceCheck(process, new ReachabilityGraph(process, processes, budget), effects).violations(hasFollowUp).stream();
+                return new ServiceCheck(process, new ReachabilityGraph(process, processes, budget), effects)
+                        .violations(hasFollowUp).stream();
             } catch (ReachabilityGraph.BudgetExceededException unknown) {
                 return Stream.of(new Violation(process, "service.too-intricate"));
             }
@@ -63,7 +66,8 @@ final class PublicServiceRule implements ModelRule {
                 .filter(PublicServiceRule::isService)
                 .flatMap(violations)
                 .distinct()
-                .map(violation -> ModelRule.finding(file.apply(violation.element()), violation.element(), violation.code(), Map.of()));
+                .map(violation -> ModelRule.finding(
+                        file.apply(violation.element()), violation.element(), violation.code(), Map.of()));
     }
 
     private record Violation(Element element, String code) {}
@@ -89,12 +93,14 @@ final class PublicServiceRule implements ModelRule {
         }
 
         private Stream<Violation> checkStatuses() {
-            return graph.endsWithout(this::setsFinalStatus).stream().map(end -> new Violation(end, "service.no-status"));
+            return graph.endsWithout(this::setsFinalStatus).stream()
+                    .map(end -> new Violation(end, "service.no-status"));
         }
 
         /** The engine offers a rating when a case ends, and passes a poor one to the follow-up process. */
         private Stream<Violation> checkRating(Set<Element> all, boolean hasFollowUp) {
-            if (all.stream().noneMatch(element -> BpmnDom.is(element, "endEvent") && element.getParentNode() == process)) {
+            if (all.stream()
+                    .noneMatch(element -> BpmnDom.is(element, "endEvent") && element.getParentNode() == process)) {
                 return Stream.of(new Violation(process, "service.never-rated"));
             }
             return hasFollowUp ? Stream.empty() : Stream.of(new Violation(process, "service.no-follow-up"));
@@ -105,14 +111,16 @@ final class PublicServiceRule implements ModelRule {
             List<Element> automaticTriggers = Stream.of(
                             graph.starts().stream(),
                             all.stream().filter(element -> BpmnDom.is(element, "businessRuleTask")),
-                            all.stream().filter(PublicServiceRule::isDepartmentTask).flatMap(graph::externalBoundaryEvents))
+                            all.stream()
+                                    .filter(PublicServiceRule::isDepartmentTask)
+                                    .flatMap(graph::externalBoundaryEvents))
                     .flatMap(Function.identity())
                     .toList();
             return graph.reachableFrom(automaticTriggers, PublicServiceRule::isDepartmentTask).stream()
-                    .filter(element ->
-                            effects.apply(element).anyMatch(one -> one.statuses().contains(Status.REFUSED)))
-                    .filter(element ->
-                            graph.reachableFrom(List.of(element), none -> false).stream().noneMatch(PublicServiceRule::isDepartmentTask))
+                    .filter(element -> effects.apply(element)
+                            .anyMatch(one -> one.statuses().contains(Status.REFUSED)))
+                    .filter(element -> graph.reachableFrom(List.of(element), none -> false).stream()
+                            .noneMatch(PublicServiceRule::isDepartmentTask))
                     .map(element -> new Violation(element, "service.refused-by-machine"));
         }
 
@@ -136,13 +144,14 @@ final class PublicServiceRule implements ModelRule {
     }
 
     private static boolean isDepartmentTask(Element element) {
-        return BpmnDom.is(element, "userTask") && BpmnDom.extension(element, "candidateGroups").isPresent();
+        return BpmnDom.is(element, "userTask")
+                && BpmnDom.extension(element, "candidateGroups").isPresent();
     }
 
     private static boolean isService(Element process) {
         return BpmnDom.children(process)
-                .anyMatch(
-                        element -> BpmnDom.is(element, "startEvent") && FormReference.of(element).isPresent());
+                .anyMatch(element -> BpmnDom.is(element, "startEvent")
+                        && FormReference.of(element).isPresent());
     }
 
     private static Stream<Element> processes(ModelFile file) {

@@ -40,9 +40,7 @@ final class ReachabilityGraph {
     }
 
     /** Thrown by the constructor or a traversal when the {@link Budget} is exhausted. */
-    static final class BudgetExceededException extends RuntimeException {
-
-    }
+    static final class BudgetExceededException extends RuntimeException {}
 
     private static final Set<String> PROPAGATING_TRIGGERS =
             Set.of("errorEventDefinition", "escalationEventDefinition", "cancelEventDefinition");
@@ -70,7 +68,9 @@ final class ReachabilityGraph {
 
     /** Returns the boundary events that fire independently of the step's performer: timers, messages, conditions. */
     Stream<Element> externalBoundaryEvents(Element step) {
-        return edgesFrom(step).stream().map(Edge::to).filter(node -> BpmnDom.is(node, "boundaryEvent") && !hasPropagatingTrigger(node));
+        return edgesFrom(step).stream()
+                .map(Edge::to)
+                .filter(node -> BpmnDom.is(node, "boundaryEvent") && !hasPropagatingTrigger(node));
     }
 
     /** Returns the steps reachable from the sources without entering a step that matches {@code stops}. */
@@ -88,7 +88,8 @@ final class ReachabilityGraph {
 
     /** Returns the ends that a case can reach without any branch passing a step that matches the predicate. */
     List<Element> endsWithout(Predicate<Element> required) {
-        Set<Element> lastFirst = reachableFrom(starts, required.or(ReachabilityGraph::isThrowingEnd)).reversed();
+        Set<Element> lastFirst = reachableFrom(starts, required.or(ReachabilityGraph::isThrowingEnd))
+                .reversed();
         Set<Element> open = new HashSet<>();
         for (boolean grown = true; grown; ) {
             grown = false;
@@ -154,7 +155,8 @@ final class ReachabilityGraph {
                 if (host != null && hasPropagatingTrigger(node) && innerScope(host) instanceof Element content) {
                     throwEvents(content).forEach(event -> addEdge(event, node, false));
                 }
-            } else if (BpmnDom.is(node, "intermediateThrowEvent") && !linkName(node).isEmpty()) {
+            } else if (BpmnDom.is(node, "intermediateThrowEvent")
+                    && !linkName(node).isEmpty()) {
                 children(scope)
                         .filter(other -> BpmnDom.is(other, "intermediateCatchEvent")
                                 && linkName(other).equals(linkName(node)))
@@ -182,7 +184,9 @@ final class ReachabilityGraph {
     private Stream<Element> throwEvents(Element scope) {
         return children(scope).flatMap(node -> {
             boolean throwing = BpmnDom.is(node, "endEvent") || BpmnDom.is(node, "intermediateThrowEvent");
-            return throwing ? Stream.of(node).filter(ReachabilityGraph::hasPropagatingTrigger) : innerScope(node) == node ? throwEvents(node) : Stream.empty();
+            return throwing
+                    ? Stream.of(node).filter(ReachabilityGraph::hasPropagatingTrigger)
+                    : innerScope(node) == node ? throwEvents(node) : Stream.empty();
         });
     }
 

@@ -28,7 +28,8 @@ final class ReferenceRule implements ModelRule {
                 .collect(Collectors.toSet());
         return Stream.concat(
                 findMissing(files, decisions, processes),
-                files.processes().stream().flatMap(file -> BpmnDom.walk(file.root()).flatMap(element -> checkFormKeys(file, element))));
+                files.processes().stream()
+                        .flatMap(file -> BpmnDom.walk(file.root()).flatMap(element -> checkFormKeys(file, element))));
     }
 
     private static Stream<Finding> checkFormKeys(ModelFile file, Element element) {
@@ -47,17 +48,24 @@ final class ReferenceRule implements ModelRule {
                                                 "form",
                                                 FormReference.of(element),
                                                 files.forms().keySet()),
-                                        findMissing(file, element, "decision", BpmnDom.extension(element, "decisionRef"), decisions),
+                                        findMissing(
+                                                file,
+                                                element,
+                                                "decision",
+                                                BpmnDom.extension(element, "decisionRef"),
+                                                decisions),
                                         calledElement(element)
                                                 .filter(key -> hasDeploymentBinding(element)
                                                         || !files.isDeployed().test(key))
-                                                .flatMap(key ->
-                                                        findMissing(file, element, "process", Optional.of(key), processes)))
+                                                .flatMap(key -> findMissing(
+                                                        file, element, "process", Optional.of(key), processes)))
                                 .flatMap(Optional::stream)));
     }
 
     private static Optional<String> calledElement(Element element) {
-        return BpmnDom.is(element, "callActivity") ? Optional.of(element.getAttribute("calledElement")) : Optional.empty();
+        return BpmnDom.is(element, "callActivity")
+                ? Optional.of(element.getAttribute("calledElement"))
+                : Optional.empty();
     }
 
     /** With this binding, the engine searches only the same deployment. */

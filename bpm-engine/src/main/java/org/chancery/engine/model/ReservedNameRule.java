@@ -32,7 +32,8 @@ final class ReservedNameRule implements ModelRule {
                         .flatMap(element -> Stream.concat(
                                 writtenVariables(element)
                                         .filter(FormSchema.RESERVED::contains)
-                                        .map(name -> finding(file, element, "model.reserved-name", Map.of("name", name))),
+                                        .map(name ->
+                                                finding(file, element, "model.reserved-name", Map.of("name", name))),
                                 checkBusinessKey(file, element))));
     }
 
@@ -40,13 +41,15 @@ final class ReservedNameRule implements ModelRule {
     private static Stream<Finding> checkBusinessKey(ModelFile file, Element element) {
         return BpmnDom.attributes(element)
                 .filter(attribute -> "businessKey".equals(attribute.getLocalName()))
-                .map(attribute -> finding(file, element, "model.business-key", Map.of("key", attribute.getNodeValue())));
+                .map(attribute ->
+                        finding(file, element, "model.business-key", Map.of("key", attribute.getNodeValue())));
     }
 
     private static Stream<String> writtenVariables(Element element) {
         Stream<String> attributes = OUTPUT_ATTRIBUTES.stream()
                 .sorted()
-                .flatMap(name -> Stream.concat(BpmnDom.extension(element, name).stream(), Stream.of(element.getAttribute(name))));
+                .flatMap(name -> Stream.concat(
+                        BpmnDom.extension(element, name).stream(), Stream.of(element.getAttribute(name))));
         return Stream.concat(attributes, parameters(element)).map(String::strip);
     }
 
@@ -54,7 +57,8 @@ final class ReservedNameRule implements ModelRule {
         return switch (String.valueOf(element.getLocalName())) {
             case "inputParameter", "outputParameter" -> Stream.of(element.getAttribute("name"));
             case "in", "out" ->
-                element.getAttribute("source").equals(element.getAttribute("target")) && !element.hasAttribute("sourceExpression")
+                element.getAttribute("source").equals(element.getAttribute("target"))
+                                && !element.hasAttribute("sourceExpression")
                         ? Stream.empty()
                         : Stream.of(element.getAttribute("target"));
             case "formField" -> Stream.of(element.getAttribute("id"));

@@ -40,8 +40,8 @@ public final class RestrictedVariableSerializer extends StringValueSerializer {
     @Override
     public void writeValue(StringValue value, ValueFields fields) {
         if (value.getValue() != null && value.getValue().length() > MAX_TEXT_LENGTH) {
-            throw new BadUserRequestException("A variable can hold at most " + MAX_TEXT_LENGTH + " characters, but this one has "
-                    + value.getValue().length());
+            throw new BadUserRequestException("A variable can hold at most " + MAX_TEXT_LENGTH
+                    + " characters, but this one has " + value.getValue().length());
         }
         super.writeValue(value, fields);
     }

@@ -15,7 +15,9 @@ final class RetentionRule implements ModelRule {
                 .flatMap(file -> BpmnDom.walk(file.root())
                         .filter(element -> BpmnDom.isExtension(element, "property")
                                 && ProcessMetadata.RETENTION_DAYS.equals(element.getAttribute("name")))
-                        .filter(element -> ProcessMetadata.parseDays(element.getAttribute("value")).isEmpty())
-                        .map(element -> finding(file, element, "model.retention", Map.of("value", element.getAttribute("value")))));
+                        .filter(element -> ProcessMetadata.parseDays(element.getAttribute("value"))
+                                .isEmpty())
+                        .map(element -> finding(
+                                file, element, "model.retention", Map.of("value", element.getAttribute("value")))));
     }
 }

@@ -19,13 +19,18 @@ final class ScriptRule implements ModelRule {
     @Override
     public Stream<Finding> check(ParsedDeployment files) {
         return Stream.concat(
-                files.processes().stream().flatMap(file -> BpmnDom.walk(file.root()).flatMap(element -> checkProcessElement(file, element))),
-                files.decisions().stream().flatMap(file -> BpmnDom.walk(file.root()).flatMap(element -> checkDecisionElement(file, element))));
+                files.processes().stream()
+                        .flatMap(file ->
+                                BpmnDom.walk(file.root()).flatMap(element -> checkProcessElement(file, element))),
+                files.decisions().stream()
+                        .flatMap(file ->
+                                BpmnDom.walk(file.root()).flatMap(element -> checkDecisionElement(file, element))));
     }
 
     private Stream<Finding> checkProcessElement(ModelFile file, Element element) {
         // match by local name only, as Operaton does
-        if ("scriptTask".equals(element.getLocalName()) || ("script".equals(element.getLocalName()) && !isFeelParameter(element))) {
+        if ("scriptTask".equals(element.getLocalName())
+                || ("script".equals(element.getLocalName()) && !isFeelParameter(element))) {
             return Stream.of(finding(file, element, "model.script", Map.of("kind", element.getLocalName())));
         }
         if ("connector".equals(element.getLocalName())) {

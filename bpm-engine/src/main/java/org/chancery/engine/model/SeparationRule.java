@@ -66,7 +66,9 @@ public final class SeparationRule implements ModelRule {
     }
 
     static Optional<Element> find(Element process, String id) {
-        return BpmnDom.walk(process).filter(at -> id.equals(at.getAttribute("id"))).findFirst();
+        return BpmnDom.walk(process)
+                .filter(at -> id.equals(at.getAttribute("id")))
+                .findFirst();
     }
 
     private static boolean isTask(Element element) {

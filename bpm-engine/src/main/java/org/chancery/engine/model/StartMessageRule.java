@@ -40,7 +40,8 @@ final class StartMessageRule implements ModelRule {
         files.processes().stream().flatMap(StartMessageRule::starts).forEach(start -> {
             String owner = owners.computeIfAbsent(
                     start.message(),
-                    name -> processStartedBy.apply(name)
+                    name -> processStartedBy
+                            .apply(name)
                             .filter(key -> !replaced.contains(key))
                             .orElse(start.process()));
             if (!owner.equals(start.process())) {
@@ -55,13 +56,15 @@ final class StartMessageRule implements ModelRule {
     }
 
     private static Stream<Element> processes(ModelFile file) {
-        return BpmnDom.children(file.root()).filter(element -> BpmnDom.is(element, "process") && BpmnLinter.isExecutable(element));
+        return BpmnDom.children(file.root())
+                .filter(element -> BpmnDom.is(element, "process") && BpmnLinter.isExecutable(element));
     }
 
     private static Stream<Start> starts(ModelFile file) {
         Map<String, String> names = new HashMap<>();
         BpmnDom.children(file.root())
-                .filter(element -> BpmnDom.is(element, "message") && !element.getAttribute("name").isEmpty())
+                .filter(element -> BpmnDom.is(element, "message")
+                        && !element.getAttribute("name").isEmpty())
                 .forEach(element -> names.put(element.getAttribute("id"), element.getAttribute("name")));
         return processes(file)
                 .flatMap(process -> BpmnDom.children(process)

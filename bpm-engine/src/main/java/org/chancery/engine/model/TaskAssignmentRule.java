@@ -22,7 +22,8 @@ final class TaskAssignmentRule implements ModelRule {
 
     @Override
     public Stream<Finding> check(ParsedDeployment files) {
-        return files.processes().stream().flatMap(file -> BpmnDom.walk(file.root()).flatMap(element -> check(file, element)));
+        return files.processes().stream()
+                .flatMap(file -> BpmnDom.walk(file.root()).flatMap(element -> check(file, element)));
     }
 
     private static Stream<Finding> check(ModelFile file, Element element) {

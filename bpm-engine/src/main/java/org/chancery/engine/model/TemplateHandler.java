@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.ServiceTaskHandler;
+import org.chancery.engine.SlaPolicy;
 
 /**
  * The built-in service task handler behind an element template, configured by the task's extension properties.

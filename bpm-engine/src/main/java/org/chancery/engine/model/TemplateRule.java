@@ -43,12 +43,15 @@ final class TemplateRule implements ModelRule {
         return files.processes().stream()
                 .flatMap(file -> BpmnDom.walk(file.root())
                         .flatMap(element -> findInvalidProperty(element).stream()
-                                .map(property -> ModelRule.finding(file, element, "model.template." + property, Map.of()))));
+                                .map(property ->
+                                        ModelRule.finding(file, element, "model.template." + property, Map.of()))));
     }
 
     private static Optional<String> findInvalidProperty(Element element) {
         try {
-            if (BpmnDom.extension(element, "topic").filter(CityCaseService.READ_TOPIC::equals).isPresent()) {
+            if (BpmnDom.extension(element, "topic")
+                    .filter(CityCaseService.READ_TOPIC::equals)
+                    .isPresent()) {
                 requireProperty(element, "purpose", "(?s).{1,255}");
             }
             parse(element);
@@ -61,7 +64,9 @@ final class TemplateRule implements ModelRule {
     /** Returns the templates by task id, omitting misconfigured ones. */
     static Map<String, TemplateHandler> parseAll(Element process) {
         Map<String, TemplateHandler> templates = new HashMap<>();
-        BpmnDom.walk(process).forEach(element -> tryParse(element).ifPresent(template -> templates.put(element.getAttribute("id"), template)));
+        BpmnDom.walk(process)
+                .forEach(element ->
+                        tryParse(element).ifPresent(template -> templates.put(element.getAttribute("id"), template)));
         return templates;
     }
 
@@ -94,7 +99,8 @@ final class TemplateRule implements ModelRule {
         return Optional.of(
                 switch (handler.get()) {
                     case TemplateHandler.Issue.NAME -> parseIssue(element);
-                    case TemplateHandler.Notify.NAME -> new TemplateHandler.Notify(Status.valueOf(requireProperty(element, "status", STATUS)));
+                    case TemplateHandler.Notify.NAME ->
+                        new TemplateHandler.Notify(Status.valueOf(requireProperty(element, "status", STATUS)));
                     default -> parseClock(element);
                 });
     }
@@ -105,7 +111,9 @@ final class TemplateRule implements ModelRule {
             throw new InvalidPropertyException("numberIn");
         }
         return new TemplateHandler.Issue(
-                requireProperty(element, "register", CODE), requireProperty(element, "prefix", "[\\p{L}\\p{N}./-]{0,40}"), variable);
+                requireProperty(element, "register", CODE),
+                requireProperty(element, "prefix", "[\\p{L}\\p{N}./-]{0,40}"),
+                variable);
     }
 
     private static TemplateHandler parseClock(Element element) throws InvalidPropertyException {
@@ -131,7 +139,8 @@ final class TemplateRule implements ModelRule {
                 .orElseThrow(() -> new InvalidPropertyException("office"));
     }
 
-    private static String requireProperty(Element element, String name, String pattern) throws InvalidPropertyException {
+    private static String requireProperty(Element element, String name, String pattern)
+            throws InvalidPropertyException {
         return Optional.of(BpmnDom.property(element, name).orElse(""))
                 .filter(value -> value.matches(pattern))
                 .orElseThrow(() -> new InvalidPropertyException(name));

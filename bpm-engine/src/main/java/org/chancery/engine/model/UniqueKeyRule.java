@@ -18,7 +18,9 @@ final class UniqueKeyRule implements ModelRule {
     @Override
     public Stream<Finding> check(ParsedDeployment files) {
         return Stream.of(
-                        findDuplicates(files.processes(), element -> BpmnDom.is(element, "process") && BpmnLinter.isExecutable(element)),
+                        findDuplicates(
+                                files.processes(),
+                                element -> BpmnDom.is(element, "process") && BpmnLinter.isExecutable(element)),
                         findDuplicates(files.decisions(), UniqueKeyRule::isDecision),
                         findDuplicates(files.decisions(), UniqueKeyRule::isGraph))
                 .flatMap(List::stream);

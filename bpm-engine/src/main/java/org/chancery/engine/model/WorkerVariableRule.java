@@ -28,13 +28,17 @@ final class WorkerVariableRule implements ModelRule {
     public Stream<Finding> check(ParsedDeployment files) {
         return files.processes().stream()
                 .flatMap(file -> BpmnDom.walk(file.root())
-                        .filter(element -> BpmnDom.isExtension(element, "property") && CODES.containsKey(element.getAttribute("name")))
+                        .filter(element -> BpmnDom.isExtension(element, "property")
+                                && CODES.containsKey(element.getAttribute("name")))
                         .flatMap(element -> PublicFacts.parseNames(element.getAttribute("value")).stream()
                                 .filter(name -> FormSchema.RESERVED.contains(name)
                                         || files.personalFields().contains(name) && !isTwinReadResult(element))
                                 .sorted()
-                                .map(name ->
-                                        finding(file, element, CODES.get(element.getAttribute("name")), Map.of("name", name)))));
+                                .map(name -> finding(
+                                        file,
+                                        element,
+                                        CODES.get(element.getAttribute("name")),
+                                        Map.of("name", name)))));
     }
 
     private static boolean isTwinReadResult(Element property) {

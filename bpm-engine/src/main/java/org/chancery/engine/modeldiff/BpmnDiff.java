@@ -8,8 +8,8 @@ import static org.chancery.engine.modeldiff.ModelChangeReporter.cosmeticIf;
 import java.util.List;
 import java.util.Set;
 import org.chancery.engine.ModelDiffService.Severity;
-import org.chancery.engine.modeldiff.ModelDisplayNames.Name;
 import org.chancery.engine.modeldiff.ModelChangeReporter.ChangeBuilder;
+import org.chancery.engine.modeldiff.ModelDisplayNames.Name;
 
 /**
  * Compares two BPMN files. A change breaks running cases if those waiting at the element could not be migrated without
@@ -41,7 +41,9 @@ final class BpmnDiff {
         pairs.added().forEach(this::reportAdded);
         pairs.forEachPair(this::compareElement);
         Set<ModelPart> moved = pairs.moved(BpmnDiff::orderingGroup);
-        after.elements.stream().filter(moved::contains).forEach(newPart -> changeFor(newPart).report("tried-in-turn", OUTCOMES));
+        after.elements.stream()
+                .filter(moved::contains)
+                .forEach(newPart -> changeFor(newPart).report("tried-in-turn", OUTCOMES));
         Set<String> unchangedIds = new SequenceFlowDiff(routes, reporter).report();
         pairs.forEachPair((oldPart, newPart) -> unchangedIds.add(oldPart.id.equals(newPart.id) ? newPart.id : ""));
         before.layout.compare(after.layout, unchangedIds, reporter);
@@ -64,7 +66,8 @@ final class BpmnDiff {
 
     private void reportAdded(ModelPart newPart) {
         boolean decorative = after.isDecorative(newPart);
-        ChangeBuilder element = decorative ? changeFor(newPart) : changeFor(newPart).withProperties(newPart.properties());
+        ChangeBuilder element =
+                decorative ? changeFor(newPart) : changeFor(newPart).withProperties(newPart.properties());
         if (routes.bypassed.contains(newPart)) {
             withNeighbours(element, "from", "to", after, newPart).report("put-in", OUTCOMES);
         } else {
@@ -83,7 +86,9 @@ final class BpmnDiff {
             element.with("wasKind", oldPart.kind).report("retyped", structuralSeverity);
         }
         if (newPart.parent != null && pairs.later(oldPart.parent) != newPart.parent) {
-            element.with("was", name(oldPart.parent)).with("is", name(newPart.parent)).report("other-scope", structuralSeverity);
+            element.with("was", name(oldPart.parent))
+                    .with("is", name(newPart.parent))
+                    .report("other-scope", structuralSeverity);
         }
         if (routes.bypassed.contains(newPart)) {
             withNeighbours(withNeighbours(element, "from", "to", after, newPart), "wasFrom", "wasTo", before, oldPart)
@@ -144,7 +149,8 @@ final class BpmnDiff {
         }
     }
 
-    private ChangeBuilder withNeighbours(ChangeBuilder element, String from, String to, BpmnDiffModel process, ModelPart step) {
+    private ChangeBuilder withNeighbours(
+            ChangeBuilder element, String from, String to, BpmnDiffModel process, ModelPart step) {
         List<Name> sources = process.incoming(step).stream()
                 .map(flow -> name(flow.source()))
                 .distinct()

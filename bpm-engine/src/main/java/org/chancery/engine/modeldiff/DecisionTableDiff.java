@@ -57,7 +57,8 @@ final class DecisionTableDiff {
             }
             for (int i = 0; i < entries.size(); i++) {
                 ModelProperty entry = entries.get(i);
-                boolean any = entry.canonical().equals(DASH) || entry.canonical().equals(ANY.canonical());
+                boolean any =
+                        entry.canonical().equals(DASH) || entry.canonical().equals(ANY.canonical());
                 cells.get(rule).put(columns.get(i), any ? ANY : entry);
             }
         }
@@ -108,14 +109,17 @@ final class DecisionTableDiff {
     void report() {
         reportColumns();
         rules.removed()
-                .forEach(previous ->
-                        rowChange(before, previous).withProperties(entries(before, previous)).report("removed", OUTCOMES));
+                .forEach(previous -> rowChange(before, previous)
+                        .withProperties(entries(before, previous))
+                        .report("removed", OUTCOMES));
         rules.added()
-                .forEach(
-                        current -> rowChange(after, current).withProperties(entries(after, current)).report("added", OUTCOMES));
+                .forEach(current -> rowChange(after, current)
+                        .withProperties(entries(after, current))
+                        .report("added", OUTCOMES));
         Set<ModelPart> moved = rules.moved(rule -> rule.kind);
         rules.forEachPair((previous, current) -> {
-            ChangeBuilder row = rowChange(after, current).withPreviousId(previous.id).with("wasRow", before.numbers.get(previous));
+            ChangeBuilder row =
+                    rowChange(after, current).withPreviousId(previous.id).with("wasRow", before.numbers.get(previous));
             if (moved.contains(current)) {
                 row.report("row-moved", cosmeticIf(!before.isOrderSensitive() && !after.isOrderSensitive()));
             }
@@ -141,10 +145,14 @@ final class DecisionTableDiff {
     private void reportColumns() {
         columns.removed().forEach(previous -> columnChange(before, previous).report("removed", OUTCOMES));
         columns.added()
-                .forEach(current -> columnChange(after, current).withProperties(current.properties()).report("added", OUTCOMES));
+                .forEach(current -> columnChange(after, current)
+                        .withProperties(current.properties())
+                        .report("added", OUTCOMES));
         Set<ModelPart> moved = columns.moved(column -> column.kind);
         columns.forEachPair((previous, current) -> {
-            ChangeBuilder column = columnChange(after, current).withPreviousId(previous.id).with("wasColumn", before.numbers.get(previous));
+            ChangeBuilder column = columnChange(after, current)
+                    .withPreviousId(previous.id)
+                    .with("wasColumn", before.numbers.get(previous));
             if (moved.contains(current)) { // some hit policies rank by output column order
                 column.report("column-moved", cosmeticIf(current.kind.equals("input") || !after.isOrderSensitive()));
             }
@@ -159,7 +167,8 @@ final class DecisionTableDiff {
         List<ModelProperty> entries = new ArrayList<>();
         table.cells.get(rule).forEach((column, entry) -> {
             if (entry != ANY) {
-                entries.add(new ModelProperty(column.kind + "-cell", expression(column), entry.canonical(), entry.display(), false));
+                entries.add(new ModelProperty(
+                        column.kind + "-cell", expression(column), entry.canonical(), entry.display(), false));
             }
         });
         entries.addAll(rule.properties());
@@ -183,7 +192,8 @@ final class DecisionTableDiff {
     }
 
     private ModelDisplayNames.Name title(ModelPart column) {
-        return reporter.names().of(new DecisionModel.Column(column.id, column.get("@label"), expression(column), "")::title);
+        return reporter.names()
+                .of(new DecisionModel.Column(column.id, column.get("@label"), expression(column), "")::title);
     }
 
     private static String expression(ModelPart column) {

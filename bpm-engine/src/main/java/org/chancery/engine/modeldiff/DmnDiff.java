@@ -20,7 +20,8 @@ record DmnDiff(XmlDiffModel before, XmlDiffModel after, ModelChangeReporter repo
         Map<ModelPart, List<ModelPart>> later = tables(after);
         RevisionMatcher<ModelPart> pairs = new RevisionMatcher<>(elements(before), elements(after))
                 .matchBy(part -> part.parent == null ? "the file" : "")
-                .matchBy(part -> part.id.isEmpty() ? List.of(part.kind, part.properties()) : List.of(part.kind, part.id))
+                .matchBy(
+                        part -> part.id.isEmpty() ? List.of(part.kind, part.properties()) : List.of(part.kind, part.id))
                 .matchBy(part -> part.has("@name") ? List.of(part.kind, part.get("@name")) : "");
         pairs.removed().forEach(oldPart -> changeFor(oldPart).report("removed", cosmeticIf(isAnnotation(oldPart))));
         for (ModelPart newPart : pairs.added()) {
@@ -40,7 +41,9 @@ record DmnDiff(XmlDiffModel before, XmlDiffModel after, ModelChangeReporter repo
                 element.withValues(oldPart.id, newPart.id).report("id", OUTCOMES);
             }
             if (newPart.parent != null && pairs.later(oldPart.parent) != newPart.parent) {
-                element.with("was", oldPart.parent.id).with("is", newPart.parent.id).report("other-scope", OUTCOMES);
+                element.with("was", oldPart.parent.id)
+                        .with("is", newPart.parent.id)
+                        .report("other-scope", OUTCOMES);
             }
             compareRequirements(element, oldPart, newPart);
             oldPart.differencesTo(newPart).forEach(element::report);
@@ -60,10 +63,12 @@ record DmnDiff(XmlDiffModel before, XmlDiffModel after, ModelChangeReporter repo
         common.retainAll(new HashSet<>(later));
         earlier.stream()
                 .filter(requirement -> !common.contains(requirement))
-                .forEach(requirement -> element.with("was", requiredName(requirement, before)).report("needs-no-more", OUTCOMES));
+                .forEach(requirement ->
+                        element.with("was", requiredName(requirement, before)).report("needs-no-more", OUTCOMES));
         later.stream()
                 .filter(requirement -> !common.contains(requirement))
-                .forEach(requirement -> element.with("is", requiredName(requirement, after)).report("needs", OUTCOMES));
+                .forEach(requirement ->
+                        element.with("is", requiredName(requirement, after)).report("needs", OUTCOMES));
         // order matters: if two produce the same name, the later one wins
         if (!earlier.stream()
                 .filter(common::contains)
@@ -91,9 +96,7 @@ record DmnDiff(XmlDiffModel before, XmlDiffModel after, ModelChangeReporter repo
     }
 
     private static Map<ModelPart, List<ModelPart>> tables(XmlDiffModel file) {
-        return file.parts.stream()
-                .filter(DmnDiff::isTablePart)
-                .collect(Collectors.groupingBy(part -> part.parent));
+        return file.parts.stream().filter(DmnDiff::isTablePart).collect(Collectors.groupingBy(part -> part.parent));
     }
 
     private ChangeBuilder changeFor(ModelPart element) {

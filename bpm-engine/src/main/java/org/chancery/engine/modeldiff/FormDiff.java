@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.chancery.engine.modeldiff.ModelDisplayNames.Name;
 import org.chancery.engine.modeldiff.ModelChangeReporter.ChangeBuilder;
+import org.chancery.engine.modeldiff.ModelDisplayNames.Name;
 
 /**
  * Compares two forms. Open tasks switch to the new form on migration, so no change breaks running cases.
@@ -23,12 +23,17 @@ record FormDiff(FormDiffModel before, FormDiffModel after, Name form, ModelChang
         RevisionMatcher<ModelPart> pairs = new RevisionMatcher<>(before.parts, after.parts)
                 .matchBy(part -> part.parent == null ? "the form" : "")
                 .matchBy(part -> part.id.isEmpty() ? "" : List.of(part.kind, enclosingListKey(part), part.id))
-                .matchBy(previous -> before.componentIds.getOrDefault(previous, ""), current -> after.componentIds.getOrDefault(current, ""))
+                .matchBy(
+                        previous -> before.componentIds.getOrDefault(previous, ""),
+                        current -> after.componentIds.getOrDefault(current, ""))
                 .matchBy(part -> part.kind.equals("field")
                         ? part.id
                         : List.of(part.get("type"), part.get("label"), part.get("text")));
         pairs.removed().forEach(previous -> changeFor(previous).report("removed", cosmeticIf(isDecorative(previous))));
-        pairs.added().forEach(current -> changeFor(current).withProperties(current.properties()).report("added", cosmeticIf(isDecorative(current))));
+        pairs.added()
+                .forEach(current -> changeFor(current)
+                        .withProperties(current.properties())
+                        .report("added", cosmeticIf(isDecorative(current))));
         Set<ModelPart> moved = pairs.moved(current -> hasSameParent(pairs, current) ? current.parent : "");
         boolean rearranged =
                 !moved.isEmpty() || !pairs.added().isEmpty() || !pairs.removed().isEmpty();
@@ -37,27 +42,39 @@ record FormDiff(FormDiffModel before, FormDiffModel after, Name form, ModelChang
             if (current.parent != null && !hasSameParent(pairs, current)) {
                 field.with("was", name(previous.parent))
                         .with("is", name(current.parent))
-                        .report("other-scope", cosmeticIf(isLayoutContainer(previous.parent) && isLayoutContainer(current.parent)));
+                        .report(
+                                "other-scope",
+                                cosmeticIf(isLayoutContainer(previous.parent) && isLayoutContainer(current.parent)));
             } else if (moved.contains(current)) {
                 field.report("field-moved", COSMETIC);
             }
             if (!previous.id.equals(current.id) && !previous.id.isEmpty() && !current.kind.equals("field")) {
-                field.withValues(previous.id, current.id).report("id", cosmeticIf(isDecorative(current))); // its texts are keyed by the id
+                field.withValues(previous.id, current.id)
+                        .report("id", cosmeticIf(isDecorative(current))); // its texts are keyed by the id
             }
             compareOptionOrder(field, previous.remove("/options"), current.remove("/options"));
             previous.differencesTo(current).stream()
-                    .filter(difference -> !(rearranged && difference.either().name().equals("beside")))
+                    .filter(difference ->
+                            !(rearranged && difference.either().name().equals("beside")))
                     .forEach(field::report);
         });
     }
 
-    private static void compareOptionOrder(ChangeBuilder field, List<ModelProperty> earlier, List<ModelProperty> later) {
+    private static void compareOptionOrder(
+            ChangeBuilder field, List<ModelProperty> earlier, List<ModelProperty> later) {
         Set<ModelProperty> common = new HashSet<>(earlier);
         common.retainAll(new HashSet<>(later));
-        String previous = earlier.stream().filter(common::contains).map(ModelProperty::display).collect(Collectors.joining(", "));
-        String current = later.stream().filter(common::contains).map(ModelProperty::display).collect(Collectors.joining(", "));
+        String previous = earlier.stream()
+                .filter(common::contains)
+                .map(ModelProperty::display)
+                .collect(Collectors.joining(", "));
+        String current = later.stream()
+                .filter(common::contains)
+                .map(ModelProperty::display)
+                .collect(Collectors.joining(", "));
         if (!previous.equals(current)) {
-            field.report(new ModelProperty.Difference(ModelProperty.of("options", previous, true), ModelProperty.of("options", current, true)));
+            field.report(new ModelProperty.Difference(
+                    ModelProperty.of("options", previous, true), ModelProperty.of("options", current, true)));
         }
     }
 

@@ -35,7 +35,8 @@ final class FormDiffModel {
     private static final Set<String> DEFAULTS = Set.of(
             "validate.required=false", "readonly=false", "disabled=false", "layout.columns=null", "description=\"\"");
     /** Excludes all wording, because users' answers depend on it and its effect cannot be determined. */
-    private static final Set<String> COSMETIC_PROPERTIES = Set.of("showOutline", "height", "verticalAlignment", "layout.columns");
+    private static final Set<String> COSMETIC_PROPERTIES =
+            Set.of("showOutline", "height", "verticalAlignment", "layout.columns");
 
     private static final Pattern WORD = Pattern.compile("\\w+");
 

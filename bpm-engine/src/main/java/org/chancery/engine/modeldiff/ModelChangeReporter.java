@@ -36,7 +36,8 @@ record ModelChangeReporter(String earlierFile, String file, ModelDisplayNames na
     }
 
     ChangeBuilder forElement(String element, String kind) {
-        ChangeBuilder builder = new ChangeBuilder(this, ChangeBuilder.truncate(element, 0, MAX_LENGTH), Map.of()).with("kind", kind);
+        ChangeBuilder builder =
+                new ChangeBuilder(this, ChangeBuilder.truncate(element, 0, MAX_LENGTH), Map.of()).with("kind", kind);
         return earlierFile.equals(file) ? builder : builder.with("wasFile", earlierFile);
     }
 
@@ -67,8 +68,10 @@ record ModelChangeReporter(String earlierFile, String file, ModelDisplayNames na
 
         /** Adds a new element's significant properties, including those not visible in the diagram. */
         ChangeBuilder withProperties(List<ModelProperty> properties) {
-            List<ModelProperty> significant = properties.stream().filter(property -> !property.cosmetic()).toList();
-            ChangeBuilder builder = significant.size() > MAX_PROPERTIES ? with("more", significant.size() - MAX_PROPERTIES) : this;
+            List<ModelProperty> significant =
+                    properties.stream().filter(property -> !property.cosmetic()).toList();
+            ChangeBuilder builder =
+                    significant.size() > MAX_PROPERTIES ? with("more", significant.size() - MAX_PROPERTIES) : this;
             for (int i = 0; i < Math.min(significant.size(), MAX_PROPERTIES); i++) {
                 ModelProperty property = significant.get(i);
                 builder = builder.with(i + ".what", property.name()).withValue(i + ".is", property);
@@ -80,7 +83,9 @@ record ModelChangeReporter(String earlierFile, String file, ModelDisplayNames na
         /** Adds the old and new values. Long ones are truncated around the span from first to last difference. */
         ChangeBuilder withValues(String before, String after) {
             int commonPrefix = Math.max(0, Arrays.mismatch(before.toCharArray(), after.toCharArray()));
-            int from = Math.max(before.length(), after.length()) > MAX_LENGTH ? Math.max(0, commonPrefix - MAX_LENGTH / 8) : 0;
+            int from = Math.max(before.length(), after.length()) > MAX_LENGTH
+                    ? Math.max(0, commonPrefix - MAX_LENGTH / 8)
+                    : 0;
             int tail = 0;
             while (tail < Math.min(before.length(), after.length()) - commonPrefix
                     && before.charAt(before.length() - 1 - tail) == after.charAt(after.length() - 1 - tail)) {
@@ -128,7 +133,8 @@ record ModelChangeReporter(String earlierFile, String file, ModelDisplayNames na
         private static String truncate(String text, int from, int length) {
             int end = Math.min(text.length(), from + length);
             String part = (from > 0 ? "…" : "") + text.substring(from, end) + (end < text.length() ? "…" : "");
-            return INVISIBLE.matcher(part)
+            return INVISIBLE
+                    .matcher(part)
                     .replaceAll(match -> "[U+%04X]".formatted(match.group().codePointAt(0)));
         }
     }

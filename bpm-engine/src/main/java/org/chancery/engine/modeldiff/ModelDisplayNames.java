@@ -34,7 +34,9 @@ final class ModelDisplayNames {
             files.filterBySuffix("_zh_CN.properties")
                     .values()
                     .forEach(file -> parseProperties(file).ifPresent(chinese::putAll));
-            files.filterBySuffix("_en.properties").values().forEach(file -> parseProperties(file).ifPresent(english::putAll));
+            files.filterBySuffix("_en.properties")
+                    .values()
+                    .forEach(file -> parseProperties(file).ifPresent(english::putAll));
         }
     }
 

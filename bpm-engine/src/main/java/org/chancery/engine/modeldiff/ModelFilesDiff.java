@@ -59,11 +59,14 @@ public final class ModelFilesDiff {
     }
 
     private List<Change> compareAll() {
-        RevisionMatcher<String> files = new RevisionMatcher<>(before.texts().keySet(), after.texts().keySet())
+        RevisionMatcher<String> files = new RevisionMatcher<>(
+                        before.texts().keySet(), after.texts().keySet())
                 .matchBy(name -> name)
                 .matchBy(name -> identity(name, before), name -> identity(name, after));
         for (String removed : files.removed()) {
-            newReporter(removed, removed).forFile().report("removed", removed.endsWith(".bpmn") ? BREAKS : wholeFileSeverity(removed));
+            newReporter(removed, removed)
+                    .forFile()
+                    .report("removed", removed.endsWith(".bpmn") ? BREAKS : wholeFileSeverity(removed));
         }
         reportAdded(files.added());
         files.forEachPair(this::compare);
@@ -84,7 +87,8 @@ public final class ModelFilesDiff {
     /** Reports added files. Deployed versions have no scenarios, so a draft's are summarised as one change. */
     private void reportAdded(List<String> files) {
         int scenarios = after.filterBySuffix(ModelFiles.SCENARIO).size();
-        boolean together = scenarios > 1 && before.filterBySuffix(ModelFiles.SCENARIO).isEmpty();
+        boolean together =
+                scenarios > 1 && before.filterBySuffix(ModelFiles.SCENARIO).isEmpty();
         files.stream()
                 .filter(name -> !(together && name.endsWith(ModelFiles.SCENARIO)))
                 .forEach(name -> newReporter(name, name).forFile().report("added", wholeFileSeverity(name)));
@@ -105,7 +109,8 @@ public final class ModelFilesDiff {
     }
 
     private static String emptyDefinitions(Element root) {
-        return "<definitions xmlns=\"%s\"/>".formatted(ModelXmlCanonicalizer.escape(String.valueOf(root.getNamespaceURI())));
+        return "<definitions xmlns=\"%s\"/>"
+                .formatted(ModelXmlCanonicalizer.escape(String.valueOf(root.getNamespaceURI())));
     }
 
     private static Severity wholeFileSeverity(String file) {
@@ -149,8 +154,15 @@ public final class ModelFilesDiff {
                 pair.parseAndCompare(
                         text -> parseXml(text).map(XmlDiffModel::new),
                         (oldModel, newModel) -> new DmnDiff(oldModel, newModel, reporter).report());
-            case ".form" -> pair.parseAndCompare(FormDiffModel::of, (oldModel, newModel) -> new FormDiff(oldModel, newModel, formName(newModel), reporter).report());
-            case ".properties" -> pair.parseAndCompare(ModelDisplayNames::parseProperties, new TextResourceDiff(reporter, sharedTextKeys)::compareTexts);
+            case ".form" ->
+                pair.parseAndCompare(
+                        FormDiffModel::of,
+                        (oldModel, newModel) ->
+                                new FormDiff(oldModel, newModel, formName(newModel), reporter).report());
+            case ".properties" ->
+                pair.parseAndCompare(
+                        ModelDisplayNames::parseProperties,
+                        new TextResourceDiff(reporter, sharedTextKeys)::compareTexts);
             case ModelFiles.SCENARIO -> new TextResourceDiff(reporter, sharedTextKeys).compareScenario(earlier, later);
             default -> reporter.forFile().report("file", OUTCOMES);
         }

@@ -87,7 +87,9 @@ final class ModelPart {
                 .map(path -> properties.get(path).getFirst())
                 .filter(property -> !UNORDERED.contains(property.name()))
                 .collect(Collectors.groupingBy(
-                        ModelProperty::name, LinkedHashMap::new, Collectors.mapping(ModelProperty::qualifier, Collectors.toList())));
+                        ModelProperty::name,
+                        LinkedHashMap::new,
+                        Collectors.mapping(ModelProperty::qualifier, Collectors.toList())));
     }
 
     private static ModelProperty orderProperty(List<String> qualifiers) {

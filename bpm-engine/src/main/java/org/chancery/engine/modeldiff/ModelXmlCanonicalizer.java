@@ -216,7 +216,8 @@ final class ModelXmlCanonicalizer {
         out.append('>').append(escape(text(element)));
         // modelling tools reorder children by schema, but preserve the order of those with the same name
         significantChildren(element).stream()
-                .sorted((item, other) -> tag(element).equals("camunda:list") ? 0 : tag(item).compareTo(tag(other)))
+                .sorted((item, other) ->
+                        tag(element).equals("camunda:list") ? 0 : tag(item).compareTo(tag(other)))
                 .forEach(child -> write(child, out));
         out.append("</>");
     }
@@ -232,10 +233,14 @@ final class ModelXmlCanonicalizer {
         attributes.values().removeIf(value -> value.equals("feel") || value.endsWith("/FEEL/"));
         return Stream.of(
                         attributes.entrySet().stream()
-                                .map(item -> item.getKey().equals("value") ? item.getValue() : stripCamundaPrefix(item.toString())),
+                                .map(item -> item.getKey().equals("value")
+                                        ? item.getValue()
+                                        : stripCamundaPrefix(item.toString())),
                         Stream.of(text(element)),
                         significantChildren(element).stream()
-                                .map(child -> (UNLABELLED_TAGS.contains(tag(child)) ? "" : stripCamundaPrefix(tag(child)) + " ")
+                                .map(child -> (UNLABELLED_TAGS.contains(tag(child))
+                                                ? ""
+                                                : stripCamundaPrefix(tag(child)) + " ")
                                         + display(child, "")))
                 .flatMap(segment -> segment)
                 .filter(segment -> !segment.isEmpty())

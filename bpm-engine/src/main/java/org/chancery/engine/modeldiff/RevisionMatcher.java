@@ -34,7 +34,8 @@ final class RevisionMatcher<T> {
     RevisionMatcher<T> matchBy(Function<T, ?> earlierKey, Function<T, ?> laterKey) {
         Map<Object, Deque<T>> unmatched = new HashMap<>();
         for (T oldItem : removed()) {
-            unmatched.computeIfAbsent(earlierKey.apply(oldItem), any -> new ArrayDeque<>())
+            unmatched
+                    .computeIfAbsent(earlierKey.apply(oldItem), any -> new ArrayDeque<>())
                     .add(oldItem);
         }
         unmatched.remove("");

@@ -25,7 +25,8 @@ record SequenceFlowDiff(StepMoveDetector routes, ModelChangeReporter reporter) {
                         .report("added", OUTCOMES));
         Set<String> unchangedIds = new HashSet<>();
         // the engine evaluates outgoing flows in file order
-        Set<Route> moved = pairs.moved(newRoute -> pairs.earlier(newRoute).source() == newRoute.source() ? newRoute.source() : "");
+        Set<Route> moved =
+                pairs.moved(newRoute -> pairs.earlier(newRoute).source() == newRoute.source() ? newRoute.source() : "");
         pairs.forEachPair((oldRoute, newRoute) -> {
             ModelChangeReporter.ChangeBuilder flow = changeFor(newRoute).withPreviousId(id(oldRoute));
             if (!oldRoute.ends().equals(newRoute.ends())) {

@@ -87,7 +87,9 @@ final class StepMoveDetector {
 
     private List<Object> neighbours(BpmnDiffModel process, ModelPart step) {
         return List.of(
-                process.incoming(step).stream().map(flow -> counterpart(flow.source())).collect(Collectors.toSet()),
+                process.incoming(step).stream()
+                        .map(flow -> counterpart(flow.source()))
+                        .collect(Collectors.toSet()),
                 next(process, step));
     }
 
@@ -155,7 +157,8 @@ final class StepMoveDetector {
     private static boolean bypassesMatch(List<Route> routes, List<Route> others, Set<ModelPart> steps) {
         Map<List<ModelPart>, Long> theirs =
                 others.stream().collect(Collectors.groupingBy(Route::ends, Collectors.counting()));
-        Map<List<ModelPart>, Long> ours = routes.stream().collect(Collectors.groupingBy(Route::ends, Collectors.counting()));
+        Map<List<ModelPart>, Long> ours =
+                routes.stream().collect(Collectors.groupingBy(Route::ends, Collectors.counting()));
         return routes.stream()
                 .filter(Route::bypassing)
                 .allMatch(route -> !steps.contains(route.target())

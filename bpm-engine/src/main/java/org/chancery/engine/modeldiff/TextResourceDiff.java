@@ -33,8 +33,10 @@ record TextResourceDiff(ModelChangeReporter reporter, Set<String> formTextKeys) 
 
     private void report(String key, ModelProperty before, ModelProperty after) {
         ModelProperty.Difference difference = new ModelProperty.Difference(before, after);
-        boolean affectsForm = FORM_PREFIXES.contains(key.split("\\.", 2)[0]) && (formTextKeys.contains(key) || !difference.isAddedOrRemoved());
-        reporter.forElement(key, "text").report(difference, ModelChangeReporter.cosmeticIf(difference.isCosmetic() && !affectsForm));
+        boolean affectsForm = FORM_PREFIXES.contains(key.split("\\.", 2)[0])
+                && (formTextKeys.contains(key) || !difference.isAddedOrRemoved());
+        reporter.forElement(key, "text")
+                .report(difference, ModelChangeReporter.cosmeticIf(difference.isCosmetic() && !affectsForm));
     }
 
     private static ModelProperty toProperty(String key, Map<String, String> texts) {

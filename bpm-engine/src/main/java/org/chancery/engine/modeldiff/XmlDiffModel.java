@@ -148,7 +148,8 @@ final class XmlDiffModel {
     private static boolean isTextOnly(Element element) {
         return ModelXmlCanonicalizer.children(element).isEmpty()
                 && Set.of("id", "textFormat")
-                        .containsAll(ModelXmlCanonicalizer.rawAttributes(element).keySet());
+                        .containsAll(
+                                ModelXmlCanonicalizer.rawAttributes(element).keySet());
     }
 
     private void addProperty(Element detail, ModelPart part, String path) {
@@ -156,11 +157,12 @@ final class XmlDiffModel {
         String keyAttribute = KEY_ATTRIBUTES.getOrDefault(tag, "");
         String qualifier = detail.getAttribute(keyAttribute);
         String display = canonicalizer.display(detail, keyAttribute);
-        boolean prose =
-                (DOCUMENTATION_TAGS.contains(tag) || part.kind.equals("textAnnotation") && tag.equals("text")) && isTextOnly(detail);
+        boolean prose = (DOCUMENTATION_TAGS.contains(tag) || part.kind.equals("textAnnotation") && tag.equals("text"))
+                && isTextOnly(detail);
         part.add(
                 path + tag + (qualifier.isEmpty() ? "" : " " + qualifier),
-                new ModelProperty(tag, qualifier, canonicalizer.canonical(detail), display, prose && isLiteral(display)));
+                new ModelProperty(
+                        tag, qualifier, canonicalizer.canonical(detail), display, prose && isLiteral(display)));
     }
 
     private static boolean isLabel(ModelPart part, String attribute) {

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.NotificationService.Kind;
+import org.chancery.engine.notification.NotificationRepository.NotifiedState;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.notification.NotificationRepository.NotifiedState;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 import org.operaton.bpm.engine.impl.interceptor.CommandContextListener;
@@ -22,16 +22,19 @@ import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
  * Creates a case's notification at the end of a transaction. However often the status and dates changed, the applicant
  * gets one notification of the final state, and only if it differs from the previous one.
  */
-public record CaseNotificationListener(String caseNumber, boolean submitted, InstantSource clock) implements CommandContextListener {
+public record CaseNotificationListener(String caseNumber, boolean submitted, InstantSource clock)
+        implements CommandContextListener {
 
     /** Registers a listener for the transaction that starts this case. */
     public static void registerForSubmission(String caseNumber, InstantSource clock) {
-        Context.getCommandContext().registerCommandContextListener(new CaseNotificationListener(caseNumber, true, clock));
+        Context.getCommandContext()
+                .registerCommandContextListener(new CaseNotificationListener(caseNumber, true, clock));
     }
 
     /** Registers a listener for a transaction that may change the public state of this case. */
     public static void registerForChange(String caseNumber, InstantSource clock) {
-        Context.getCommandContext().registerCommandContextListener(new CaseNotificationListener(caseNumber, false, clock));
+        Context.getCommandContext()
+                .registerCommandContextListener(new CaseNotificationListener(caseNumber, false, clock));
     }
 
     @Override
@@ -39,7 +42,8 @@ public record CaseNotificationListener(String caseNumber, boolean submitted, Ins
         Connection connection = TransactionRunner.connection(context);
         NotificationRepository notifications = new NotificationRepository(connection);
         Optional<Instant> paused = notifications.lockCase(caseNumber);
-        CaseEntity file = new CaseRepository(connection).findByNumber(caseNumber).orElseThrow();
+        CaseEntity file =
+                new CaseRepository(connection).findByNumber(caseNumber).orElseThrow();
         if (file.isExOfficio()) {
             return; // there is no applicant to notify
         }

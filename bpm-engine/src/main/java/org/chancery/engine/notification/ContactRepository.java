@@ -7,8 +7,8 @@ import org.chancery.engine.NotificationService;
 import org.chancery.engine.NotificationService.Contact;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseKeyProvider;
-import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -37,11 +37,16 @@ record ContactRepository(Connection connection) {
 
     /** @param file the applicant's oldest case */
     Optional<ContactVerification> findVerification(CaseEntity file, String channel, SubjectKeyStore keys) {
-        return decrypt(file.number(), fieldName(channel + VERIFICATION_SUFFIX), keys).map(serialized -> ContactVerification.parse(channel, serialized));
+        return decrypt(file.number(), fieldName(channel + VERIFICATION_SUFFIX), keys)
+                .map(serialized -> ContactVerification.parse(channel, serialized));
     }
 
     void put(CaseEntity file, ContactVerification verification, SubjectKeyStore keys) {
-        encrypt(file, fieldName(verification.contact().channel() + VERIFICATION_SUFFIX), verification.serialize(), keys);
+        encrypt(
+                file,
+                fieldName(verification.contact().channel() + VERIFICATION_SUFFIX),
+                verification.serialize(),
+                keys);
     }
 
     /** @param file a case of the applicant, whose subject key must exist */
@@ -68,14 +73,16 @@ record ContactRepository(Connection connection) {
     }
 
     private Optional<String> decrypt(String caseNumber, String field, SubjectKeyStore keys) {
-        return Optional.ofNullable(
-                        new PersonalFieldRepository(connection, keys).findByCase(caseNumber).get(field))
+        return Optional.ofNullable(new PersonalFieldRepository(connection, keys)
+                        .findByCase(caseNumber)
+                        .get(field))
                 .flatMap(PersonalFieldRepository.Decrypted::value);
     }
 
     private void encrypt(CaseEntity file, String field, String value, SubjectKeyStore keys) {
         String applicant = file.applicant();
-        byte[] key = new CaseKeyProvider(keys).requireExisting(List.of(applicant)).get(applicant);
+        byte[] key =
+                new CaseKeyProvider(keys).requireExisting(List.of(applicant)).get(applicant);
         new PersonalFieldRepository(connection, keys).put(file.number(), field, applicant, key, value);
     }
 

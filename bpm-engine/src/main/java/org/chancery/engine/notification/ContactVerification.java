@@ -20,7 +20,14 @@ import org.chancery.engine.NotificationService.Contact;
  * @param attemptsLeft the remaining attempts
  * @param codesSent the number of codes sent in the day starting at {@code since}
  */
-record ContactVerification(Contact contact, String code, Instant expiresAt, int attemptsLeft, boolean confirmed, int codesSent, Instant since) {
+record ContactVerification(
+        Contact contact,
+        String code,
+        Instant expiresAt,
+        int attemptsLeft,
+        boolean confirmed,
+        int codesSent,
+        Instant since) {
 
     /** With eight digits and five codes a day, guessing takes about ten thousand years. */
     private static final int MAX_ATTEMPTS = 5;
@@ -37,7 +44,8 @@ record ContactVerification(Contact contact, String code, Instant expiresAt, int 
             throw new NotPermitted("notice.many-codes", Map.of("at", since.plus(DAY)));
         }
         String code = String.format(Locale.ROOT, "%08d", RANDOM.nextInt(100_000_000));
-        return new ContactVerification(contact, code, now.plus(NotificationService.CODE_VALIDITY), MAX_ATTEMPTS, false, codes + 1, since);
+        return new ContactVerification(
+                contact, code, now.plus(NotificationService.CODE_VALIDITY), MAX_ATTEMPTS, false, codes + 1, since);
     }
 
     boolean isValid(Instant now) {

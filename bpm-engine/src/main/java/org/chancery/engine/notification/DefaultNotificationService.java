@@ -19,20 +19,21 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.NotificationChannel;
 import org.chancery.engine.NotificationChannel.Outcome;
 import org.chancery.engine.NotificationService;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseKeyProvider;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
  * Manages notifications and contact addresses. Its records have no case, so clerks cannot see when an applicant reads a
  * notification.
  */
-public record DefaultNotificationService(TransactionRunner transactions, SubjectKeyStore keys, List<NotificationChannel> senders, InstantSource clock)
+public record DefaultNotificationService(
+        TransactionRunner transactions, SubjectKeyStore keys, List<NotificationChannel> senders, InstantSource clock)
         implements NotificationService {
 
     /** Maximum length of an e-mail address (RFC 5321 §4.5.3.1.3). */
@@ -43,8 +44,8 @@ public record DefaultNotificationService(TransactionRunner transactions, Subject
 
     @Override
     public List<CaseNotification> list(Actor actor, int limit) {
-        return transactions.run(
-                connection -> new NotificationRepository(connection).findByApplicant(actor.personId(), Math.clamp(limit, 1, MAX_RESULTS)));
+        return transactions.run(connection -> new NotificationRepository(connection)
+                .findByApplicant(actor.personId(), Math.clamp(limit, 1, MAX_RESULTS)));
     }
 
     @Override
@@ -75,13 +76,15 @@ public record DefaultNotificationService(TransactionRunner transactions, Subject
 
     @Override
     public List<Contact> contacts(Actor actor) {
-        return transactions.run(connection -> new ContactRepository(connection).findByApplicant(actor.personId(), keys));
+        return transactions.run(
+                connection -> new ContactRepository(connection).findByApplicant(actor.personId(), keys));
     }
 
     @Override
     public List<Contact> unverifiedContacts(Actor actor) {
         return transactions.run(connection -> findOldestCase(connection, actor).stream()
-                .flatMap(oldestCase -> channels().stream().flatMap(channel -> findValidVerification(connection, oldestCase, channel).stream()))
+                .flatMap(oldestCase -> channels().stream()
+                        .flatMap(channel -> findValidVerification(connection, oldestCase, channel).stream()))
                 .filter(verification -> !verification.confirmed())
                 .map(ContactVerification::contact)
                 .toList());
@@ -92,13 +95,15 @@ public record DefaultNotificationService(TransactionRunner transactions, Subject
         NotificationChannel sender = validateContact(contact);
         ContactVerification verification = withApplicantLock(actor, (connection, oldestCase) -> {
             ContactRepository contacts = new ContactRepository(connection);
-            ContactVerification next = ContactVerification.next(contacts.findVerification(oldestCase, sender.name(), keys), contact, clock.instant());
+            ContactVerification next = ContactVerification.next(
+                    contacts.findVerification(oldestCase, sender.name(), keys), contact, clock.instant());
             contacts.put(oldestCase, next, keys);
             recordTransition(connection, "contact-offered", sender.name());
             return next;
         });
         Outcome outcome = CompletableFuture.supplyAsync(
-                        () -> sender.sendCode(contact, verification.code(), clock.instant()), Thread::startVirtualThread)
+                        () -> sender.sendCode(contact, verification.code(), clock.instant()),
+                        Thread::startVirtualThread)
                 .exceptionally(failure -> Outcome.UNKNOWN) // its message may quote the address
                 .completeOnTimeout(Outcome.UNKNOWN, SEND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
@@ -110,9 +115,11 @@ public record DefaultNotificationService(TransactionRunner transactions, Subject
     @Override
     public void confirmContact(Actor actor, String channel, String code) {
         boolean verified = withApplicantLock(actor, (connection, oldestCase) -> {
-            ContactVerification verification = findValidVerification(connection, oldestCase, channel).orElseThrow(() -> invalid("code", "notice.no-code"));
+            ContactVerification verification = findValidVerification(connection, oldestCase, channel)
+                    .orElseThrow(() -> invalid("code", "notice.no-code"));
             boolean correct = verification.matches(code);
-            new ContactRepository(connection).put(oldestCase, correct ? verification.confirm() : verification.recordFailedAttempt(), keys);
+            new ContactRepository(connection)
+                    .put(oldestCase, correct ? verification.confirm() : verification.recordFailedAttempt(), keys);
             if (correct) {
                 activateContact(connection, oldestCase, verification.contact());
             } else {
@@ -138,9 +145,12 @@ public record DefaultNotificationService(TransactionRunner transactions, Subject
         new ContactRepository(connection).put(oldestCase, contact, keys);
         NotificationRepository notifications = new NotificationRepository(connection);
         for (CaseEntity file : new CaseRepository(connection).findByApplicant(oldestCase.applicant())) {
-            int newest = file.endedAt().isEmpty() ? notifications.findLatest(file.number()).number() : 0;
+            int newest = file.endedAt().isEmpty()
+                    ? notifications.findLatest(file.number()).number()
+                    : 0;
             if (newest > 0) {
-                new NotificationOutboxRepository(connection).enqueue(file.number(), newest, contact.channel(), clock.instant());
+                new NotificationOutboxRepository(connection)
+                        .enqueue(file.number(), newest, contact.channel(), clock.instant());
             }
         }
         recordTransition(connection, "contact-set", contact.channel());
@@ -164,8 +174,11 @@ public record DefaultNotificationService(TransactionRunner transactions, Subject
                         .min(Comparator.comparing(CaseEntity::startedAt).thenComparing(CaseEntity::number));
     }
 
-    private Optional<ContactVerification> findValidVerification(Connection connection, CaseEntity oldestCase, String channel) {
-        return new ContactRepository(connection).findVerification(oldestCase, channel, keys).filter(verification -> verification.isValid(clock.instant()));
+    private Optional<ContactVerification> findValidVerification(
+            Connection connection, CaseEntity oldestCase, String channel) {
+        return new ContactRepository(connection)
+                .findVerification(oldestCase, channel, keys)
+                .filter(verification -> verification.isValid(clock.instant()));
     }
 
     private NotificationChannel validateContact(Contact contact) {
@@ -192,7 +205,8 @@ public record DefaultNotificationService(TransactionRunner transactions, Subject
             ContactRepository contacts = new ContactRepository(connection);
             Optional<CaseEntity> oldestCase = findOldestCase(connection, actor);
             oldestCase.ifPresent(file -> new NotificationRepository(connection).lockCase(file.number()));
-            Optional<ContactVerification> verification = oldestCase.flatMap(file -> findValidVerification(connection, file, channel));
+            Optional<ContactVerification> verification =
+                    oldestCase.flatMap(file -> findValidVerification(connection, file, channel));
             verification.ifPresent(open -> contacts.put(oldestCase.orElseThrow(), open.invalidate(), keys));
             if (contacts.remove(actor.personId(), channel) || verification.isPresent()) {
                 recordTransition(connection, "contact-removed", channel);

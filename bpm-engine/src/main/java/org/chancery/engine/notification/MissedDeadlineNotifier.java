@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.chancery.engine.NotificationService.Kind;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.notification.NotificationRepository.NotifiedState;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 
 /**
  * A background task that notifies applicants when an announced date has passed. Each batch is one record without a
@@ -39,9 +39,15 @@ public record MissedDeadlineNotifier(TransactionRunner transactions, InstantSour
         for (String number : notifications.findOverdueCases(now, BATCH_SIZE)) {
             Optional<Instant> paused = notifications.lockCase(number);
             NotifiedState last = notifications.findLatest(number);
-            if (notifications.isOverdue(number, last.number(), now)) { // recheck: the case may have been decided concurrently
-                CaseEntity file = new CaseRepository(connection).findByNumber(number).orElseThrow();
-                notifications.add(file, last.next(Kind.LATE, file, paused), now, CaseNotificationListener.officeDueDate(file, now));
+            if (notifications.isOverdue(
+                    number, last.number(), now)) { // recheck: the case may have been decided concurrently
+                CaseEntity file =
+                        new CaseRepository(connection).findByNumber(number).orElseThrow();
+                notifications.add(
+                        file,
+                        last.next(Kind.LATE, file, paused),
+                        now,
+                        CaseNotificationListener.officeDueDate(file, now));
                 notified++;
             }
         }

@@ -7,11 +7,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.NotificationService.Kind;
 import org.chancery.engine.NotificationService.CaseNotification;
+import org.chancery.engine.NotificationService.Kind;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.gate.ActiveSchemaVersion;
 
 /** Accesses {@code CH_NOTICE}. Callers must lock the case before adding a notification, so that numbers are unique. */
 record NotificationRepository(Connection connection) {
@@ -32,7 +31,8 @@ record NotificationRepository(Connection connection) {
                 new NotifiedState(0, Kind.RECEIVED, Status.OPEN, Optional.empty(), Optional.empty(), Optional.empty());
 
         NotifiedState next(Kind nextKind, CaseEntity file, Optional<Instant> pausedSince) {
-            return new NotifiedState(number + 1, nextKind, file.status(), file.promisedAt(), file.statutoryAt(), pausedSince);
+            return new NotifiedState(
+                    number + 1, nextKind, file.status(), file.promisedAt(), file.statutoryAt(), pausedSince);
         }
 
         boolean hasDatesOf(CaseEntity file) {
@@ -91,7 +91,8 @@ record NotificationRepository(Connection connection) {
                 state.statutory(),
                 state.paused(),
                 due,
-                due.filter(date -> state.status() != Status.SUPPLEMENT_ASKED)); // only the office's own deadlines are monitored
+                due.filter(date ->
+                        state.status() != Status.SUPPLEMENT_ASKED)); // only the office's own deadlines are monitored
         for (String channel : new ContactRepository(connection).channels(file.applicant())) {
             new NotificationOutboxRepository(connection).enqueue(file.number(), state.number(), channel, at);
         }

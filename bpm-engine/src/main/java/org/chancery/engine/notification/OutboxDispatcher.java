@@ -17,14 +17,14 @@ import org.chancery.engine.ModelService;
 import org.chancery.engine.NotificationChannel;
 import org.chancery.engine.NotificationChannel.Envelope;
 import org.chancery.engine.NotificationChannel.Outcome;
-import org.chancery.engine.NotificationService.DeliveryStatus;
 import org.chancery.engine.NotificationService.CaseNotification;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.NotificationService.DeliveryStatus;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.notification.NotificationOutboxRepository.Item;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,7 +62,11 @@ public final class OutboxDispatcher implements Runnable {
     private String claimId = "";
 
     public OutboxDispatcher(
-            NotificationChannel channel, TransactionRunner transactions, ModelService models, SubjectKeyStore keys, InstantSource clock) {
+            NotificationChannel channel,
+            TransactionRunner transactions,
+            ModelService models,
+            SubjectKeyStore keys,
+            InstantSource clock) {
         this.channel = channel;
         this.transactions = transactions;
         this.models = models;
@@ -125,7 +129,8 @@ public final class OutboxDispatcher implements Runnable {
 
     /** Returns {@code false} if the address was removed or erased. A missing key may just be unavailable. */
     private boolean isSubscribed(Connection connection, Item item) {
-        CaseEntity file = new CaseRepository(connection).findByNumber(item.caseNumber()).orElseThrow();
+        CaseEntity file =
+                new CaseRepository(connection).findByNumber(item.caseNumber()).orElseThrow();
         List<String> channels = new ContactRepository(connection).channels(file.applicant());
         return channels.contains(channel.name()) && !keys.isErased(file.applicant());
     }
@@ -133,12 +138,14 @@ public final class OutboxDispatcher implements Runnable {
     /** Builds the message; empty if no address can be decrypted. */
     private Optional<Envelope> buildMessage(Connection connection, Item item) {
         CaseNotification notification = new NotificationRepository(connection).get(item.caseNumber(), item.number());
-        CaseEntity file = new CaseRepository(connection).findByNumber(item.caseNumber()).orElseThrow();
+        CaseEntity file =
+                new CaseRepository(connection).findByNumber(item.caseNumber()).orElseThrow();
         return new ContactRepository(connection)
                 .findByApplicant(file.applicant(), keys).stream()
                         .filter(contact -> contact.channel().equals(channel.name()))
                         .findFirst()
-                        .map(to -> new Envelope(to, notification, models.texts(notification.definitionId(), to.language())));
+                        .map(to -> new Envelope(
+                                to, notification, models.texts(notification.definitionId(), to.language())));
     }
 
     private Outcome send(Envelope message) {

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.OrganisationService.Member;
-import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.identity.TaskAssignment;
+import org.chancery.engine.persistence.Jdbc;
 
 /** Accesses {@code CH_STAFF}, joined with each person's position, in the current transaction. */
 public record StaffRepository(Connection connection) {
@@ -22,7 +22,8 @@ public record StaffRepository(Connection connection) {
             + " left join CH_POSITION p on p.CODE_ = s.POSITION_ left join CH_DEPARTMENT d on d.CODE_ = p.DEPARTMENT_";
 
     /** A person's last known account, and the restrictions that the organisation applies to it. */
-    private record StaffRow(Actor account, String position, boolean onDuty, Set<String> groups, Set<String> jurisdictions) {
+    private record StaffRow(
+            Actor account, String position, boolean onDuty, Set<String> groups, Set<String> jurisdictions) {
 
         Member toMember(Actor actor) {
             Set<String> effectiveGroups = new HashSet<>(onDuty ? TaskAssignment.departments(actor) : Set.of());
@@ -101,8 +102,9 @@ public record StaffRepository(Connection connection) {
     }
 
     private static StaffRow mapRow(ResultSet row) throws SQLException {
-        Set<Role> roles =
-                CodeListCodec.split(row.getString(3)).stream().map(Role::valueOf).collect(Collectors.toSet());
+        Set<Role> roles = CodeListCodec.split(row.getString(3)).stream()
+                .map(Role::valueOf)
+                .collect(Collectors.toSet());
         Set<String> positionJurisdictions = CodeListCodec.split(row.getString(8));
         return new StaffRow(
                 new Actor(row.getString(1), row.getString(2), roles, CodeListCodec.split(row.getString(4))),

@@ -4,8 +4,8 @@ import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.OrganisationService.SubstitutionTerms;
 import org.chancery.engine.OrganisationService.Substitution;
+import org.chancery.engine.OrganisationService.SubstitutionTerms;
 import org.chancery.engine.persistence.Jdbc;
 
 /** Accesses {@code CH_SUBSTITUTION} in the current transaction. Expired rows are retained. */
@@ -27,7 +27,8 @@ public record SubstitutionRepository(Connection connection) {
     }
 
     public void updatePeriod(String id, Instant from, Instant until) {
-        Jdbc.update(connection, "update CH_SUBSTITUTION set FROM_AT_ = ?, UNTIL_AT_ = ? where ID_ = ?", from, until, id);
+        Jdbc.update(
+                connection, "update CH_SUBSTITUTION set FROM_AT_ = ?, UNTIL_AT_ = ? where ID_ = ?", from, until, id);
     }
 
     public Optional<Substitution> find(String id) {

@@ -5,11 +5,11 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Map;
 import org.chancery.engine.Actor;
+import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.CaseCertificationService;
-import org.chancery.engine.gate.GateTransaction;
 import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.gate.GateTransaction;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
@@ -56,12 +56,16 @@ public final class CaseEventRecorder {
     }
 
     /** Records a second user's confirmation of the reason. */
-    public void recordDeviationConfirmation(CaseCertificationService.FindingRef deviation, Actor.Role role, String reason, long proposal) {
-        add(newDeviationTransition("deviation-recorded", deviation, role, reason).with("proposal", proposal));
+    public void recordDeviationConfirmation(
+            CaseCertificationService.FindingRef deviation, Actor.Role role, String reason, long proposal) {
+        add(newDeviationTransition("deviation-recorded", deviation, role, reason)
+                .with("proposal", proposal));
     }
 
-    private BusinessTransition newDeviationTransition(String type, CaseCertificationService.FindingRef deviation, Actor.Role role, String reason) {
-        return newTransition(type).with("of", deviation.leaf())
+    private BusinessTransition newDeviationTransition(
+            String type, CaseCertificationService.FindingRef deviation, Actor.Role role, String reason) {
+        return newTransition(type)
+                .with("of", deviation.leaf())
                 .with("element", deviation.element().isEmpty() ? null : deviation.element())
                 .with("code", deviation.code())
                 .with("mark", deviation.mark())

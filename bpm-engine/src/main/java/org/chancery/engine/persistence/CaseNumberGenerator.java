@@ -58,8 +58,10 @@ public final class CaseNumberGenerator {
         String number;
         do {
             StringBuilder randomPart = new StringBuilder();
-            random.ints(RANDOM_LENGTH, 0, ALPHABET.length()).forEach(index -> randomPart.append(ALPHABET.charAt(index)));
-            number = prefix.substring(0, Math.min(prefix.length(), MAX_PREFIX_LENGTH)) + "-" + day + "-" + randomPart + suffix;
+            random.ints(RANDOM_LENGTH, 0, ALPHABET.length())
+                    .forEach(index -> randomPart.append(ALPHABET.charAt(index)));
+            number = prefix.substring(0, Math.min(prefix.length(), MAX_PREFIX_LENGTH)) + "-" + day + "-" + randomPart
+                    + suffix;
         } while (taken.test(number));
         return number;
     }

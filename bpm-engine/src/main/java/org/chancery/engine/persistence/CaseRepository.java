@@ -13,8 +13,6 @@ import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.CityServices;
-import org.chancery.engine.gate.ActiveSchemaVersion;
-import org.chancery.engine.rowimage.SchemaVersions;
 
 /** Accesses {@code CH_CASE}. Every write uses the primary key, so its row image can be derived directly. */
 public final class CaseRepository {
@@ -56,7 +54,7 @@ public final class CaseRepository {
 
     /** Stores the jurisdiction of a case, unless the code is empty. */
     public void updateJurisdiction(String number, String code) {
-        if (!code.isEmpty() ) {
+        if (!code.isEmpty()) {
             String truncated = code.substring(0, Math.min(code.length(), MAX_JURISDICTION_LENGTH));
             Jdbc.update(connection, "update CH_CASE set JURISDICTION_ = ? where NUMBER_ = ?", truncated, number);
         }
@@ -201,7 +199,8 @@ public final class CaseRepository {
     }
 
     private Optional<CaseEntity> findOne(String condition, String value) {
-        return Jdbc.query(connection, "select * from CH_CASE where " + condition, CaseRepository::mapRow, value).stream()
+        return Jdbc.query(connection, "select * from CH_CASE where " + condition, CaseRepository::mapRow, value)
+                .stream()
                 .findFirst();
     }
 

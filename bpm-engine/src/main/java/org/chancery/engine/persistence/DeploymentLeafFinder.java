@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.ledger.Ledger;
 
 /**

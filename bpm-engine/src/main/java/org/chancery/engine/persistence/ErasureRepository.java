@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.ErasureService.Erasure;
-import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.HoldKind;
+import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
 
 /**
@@ -151,7 +151,8 @@ public final class ErasureRepository {
     }
 
     private List<Erasure> findForDisplay(String condition, Object... values) {
-        return Jdbc.query(connection, "select * from CH_ERASURE where " + condition + DISPLAY_ORDER, this::mapRow, values);
+        return Jdbc.query(
+                connection, "select * from CH_ERASURE where " + condition + DISPLAY_ORDER, this::mapRow, values);
     }
 
     private Erasure mapRow(ResultSet row) throws SQLException {

@@ -18,17 +18,20 @@ public final class ExceptionTranslator {
      * Wraps a service so that process engine and database errors become {@link EngineException}. Others pass through.
      */
     public static <T> T wrap(Class<T> serviceType, T delegate) {
-        return serviceType.cast(Proxy.newProxyInstance(serviceType.getClassLoader(), new Class<?>[] {serviceType}, (proxy, method, args) -> {
-            try {
-                return method.invoke(delegate, args);
-            } catch (InvocationTargetException e) {
-                throw translate(e.getCause());
-            }
-        }));
+        return serviceType.cast(Proxy.newProxyInstance(
+                serviceType.getClassLoader(), new Class<?>[] {serviceType}, (proxy, method, args) -> {
+                    try {
+                        return method.invoke(delegate, args);
+                    } catch (InvocationTargetException e) {
+                        throw translate(e.getCause());
+                    }
+                }));
     }
 
     private static Throwable translate(Throwable thrown) {
-        return thrown instanceof RuntimeException failure && !(thrown instanceof EngineException) && isInfrastructureError(failure)
+        return thrown instanceof RuntimeException failure
+                        && !(thrown instanceof EngineException)
+                        && isInfrastructureError(failure)
                 ? TransactionRunner.translate(failure)
                 : thrown;
     }

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.gate.DatabaseOutageClassifier;
 import org.chancery.engine.gate.CommitRejectedException;
+import org.chancery.engine.gate.DatabaseOutageClassifier;
 
 /**
  * Runs SQL with positional parameters: strings, longs, {@link Instant} (as epoch milliseconds), bytes and empty

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
 import org.chancery.engine.form.FormField;
+import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
 
 /**
  * Assigns a slot, and thus a subject key, to each entry when a list of persons is resubmitted.
@@ -71,12 +71,14 @@ final class PersonListMatcher {
      * @param stored the stored entries by slot, including removed (empty string) and erased ones
      * @return the entries by slot
      */
-    static SortedMap<Integer, String> assignSlots(FormField list, List<JsonNode> rows, SortedMap<Integer, Decrypted> stored) {
+    static SortedMap<Integer, String> assignSlots(
+            FormField list, List<JsonNode> rows, SortedMap<Integer, Decrypted> stored) {
         return new PersonListMatcher(list, rows, stored).assign(stored.isEmpty() ? 0 : stored.lastKey() + 1);
     }
 
     private SortedMap<Integer, String> assign(int firstNew) {
-        List<Match> matches = existing.keySet().stream().flatMap(this::findMatches).toList();
+        List<Match> matches =
+                existing.keySet().stream().flatMap(this::findMatches).toList();
         assignIdentified(matches.stream().filter(Match::identified).toList());
         assignUnambiguous(matches.stream()
                 .filter(pair -> !pair.identified() && isUnassigned(pair))
@@ -94,8 +96,7 @@ final class PersonListMatcher {
 
     /** Assigns matches by identifier. If a person is entered twice, the closer match gets the slot. */
     private void assignIdentified(List<Match> pairs) {
-        for (Match pair :
-                pairs.stream().sorted(Match.BY_STRENGTH.reversed()).toList()) {
+        for (Match pair : pairs.stream().sorted(Match.BY_STRENGTH.reversed()).toList()) {
             if (isUnassigned(pair)) {
                 rowBySlot.put(pair.slot(), pair.row());
             }
@@ -121,12 +122,14 @@ final class PersonListMatcher {
     private Optional<Match> match(int row, int slot) {
         Map<String, String> submitted = texts(rows.get(row));
         Map<String, String> before = texts(existing.get(slot));
-        List<String> commonKeys = submitted.keySet().stream().filter(before::containsKey).toList();
+        List<String> commonKeys =
+                submitted.keySet().stream().filter(before::containsKey).toList();
         long shared = commonKeys.stream()
                 .filter(key -> submitted.get(key).equals(before.get(key)))
                 .count();
         boolean sameFields = commonKeys.size() == submitted.size() && commonKeys.size() == before.size();
-        List<String> decisive = commonKeys.stream().filter(identifiers::contains).toList();
+        List<String> decisive =
+                commonKeys.stream().filter(identifiers::contains).toList();
         boolean same = decisive.isEmpty()
                 ? shared > 0 && shared == commonKeys.size()
                 : decisive.stream().allMatch(key -> submitted.get(key).equals(before.get(key)));

@@ -40,8 +40,10 @@ public final class PersonalFieldCipher {
         byte[] nonce = randomBytes(NONCE_BYTES);
         byte[] salt = randomBytes(SALT_BYTES);
         byte[] text = value.getBytes(StandardCharsets.UTF_8);
-        byte[] plaintext =
-                ByteBuffer.allocate(SALT_BYTES + text.length).put(salt).put(text).array();
+        byte[] plaintext = ByteBuffer.allocate(SALT_BYTES + text.length)
+                .put(salt)
+                .put(text)
+                .array();
         try {
             byte[] encrypted =
                     cipher(Cipher.ENCRYPT_MODE, key, nonce, caseNumber, field).doFinal(plaintext);

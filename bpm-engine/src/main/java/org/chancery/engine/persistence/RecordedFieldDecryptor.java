@@ -30,7 +30,8 @@ public final class RecordedFieldDecryptor {
     }
 
     private Optional<PersonalField> findPlaintext(String field, String commitment) {
-        return fieldImages().filter(image -> image.key()[1].equals(field))
+        return fieldImages()
+                .filter(image -> image.key()[1].equals(field))
                 .filter(image -> commitment.equals(image.value("COMMITMENT_")))
                 .flatMap(image -> decrypt(image).stream())
                 .findFirst();

@@ -20,7 +20,8 @@ record RecusalPolicy(Connection connection) {
      * also have tasks in the follow-up are exempt; otherwise no one could handle it.
      */
     boolean isRecused(CaseEntity caseEntity, String personId, Set<String> groups) {
-        if (!caseEntity.service().equals(RatingService.FOLLOW_UP) || caseEntity.applicant().equals(personId)) {
+        if (!caseEntity.service().equals(RatingService.FOLLOW_UP)
+                || caseEntity.applicant().equals(personId)) {
             return false;
         }
         List<Link> links = Jdbc.query(
@@ -33,6 +34,7 @@ record RecusalPolicy(Connection connection) {
         return links.stream()
                 .anyMatch(link -> link.group() == null
                         ? personId.equals(link.person())
-                        : groups.contains(link.group()) && !cases.hasTaskForGroups(caseEntity.rootId(), Set.of(link.group())));
+                        : groups.contains(link.group())
+                                && !cases.hasTaskForGroups(caseEntity.rootId(), Set.of(link.group())));
     }
 }

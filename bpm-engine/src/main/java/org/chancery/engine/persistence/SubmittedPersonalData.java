@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
 
 /** The personal values in a submitted form, each with the subject whose key encrypts it. */
 public final class SubmittedPersonalData {
@@ -34,7 +34,8 @@ public final class SubmittedPersonalData {
     }
 
     /** Extracts the personal values from a start form. */
-    public static SubmittedPersonalData ofStartForm(FormSchema form, Map<String, Object> values, CaseSubjectIds persons) {
+    public static SubmittedPersonalData ofStartForm(
+            FormSchema form, Map<String, Object> values, CaseSubjectIds persons) {
         return of(form, values, persons, field -> false, list -> new TreeMap<>());
     }
 
@@ -73,8 +74,8 @@ public final class SubmittedPersonalData {
                 assigned.putIfAbsent(slot, "");
             }
         });
-        assigned.forEach((slot, text) ->
-                entries.add(new Entry(PersonalFieldRepository.entryName(list.key(), slot), persons.forListEntry(list, slot), text)));
+        assigned.forEach((slot, text) -> entries.add(new Entry(
+                PersonalFieldRepository.entryName(list.key(), slot), persons.forListEntry(list, slot), text)));
     }
 
     private static List<JsonNode> parseRows(FormField list, String json) {

@@ -45,7 +45,8 @@ public final class TaskAssignmentRepository {
                 .stream()
                 .collect(Collectors.groupingBy(Candidate::task));
         Map<String, TaskAssignment> assignments = new HashMap<>();
-        tasks.forEach((task, assignee) -> assignments.put(task, toAssignment(candidates.getOrDefault(task, List.of()), assignee)));
+        tasks.forEach((task, assignee) ->
+                assignments.put(task, toAssignment(candidates.getOrDefault(task, List.of()), assignee)));
         return assignments;
     }
 

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.gate.DatabaseOutageClassifier;
 import org.chancery.engine.gate.CommitRejectedException;
+import org.chancery.engine.gate.DatabaseOutageClassifier;
 import org.chancery.engine.gate.RedactedException;
 import org.operaton.bpm.engine.BadUserRequestException;
 import org.operaton.bpm.engine.OptimisticLockingException;
@@ -88,7 +88,6 @@ public final class TransactionRunner {
 
     /** Forces a rollback, which needs an exception. The engine does not log this type as an error. */
     private static final class DryRunRollbackException extends BadUserRequestException {
-
 
         /** @param rejection null if the command succeeded */
         DryRunRollbackException(EngineException rejection) {

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.chancery.engine.CaseHistory.Kind;
-import org.chancery.engine.CaseHistory.DecisionEvaluation;
-import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.CaseHistory.ActivityRun;
+import org.chancery.engine.CaseHistory.DecisionEvaluation;
+import org.chancery.engine.CaseHistory.Kind;
+import org.chancery.engine.CaseHistory.Step;
 
 /** The mutable state of an activity instance while its case's records are read. */
 final class ActivityInstanceBuilder {
@@ -53,6 +53,13 @@ final class ActivityInstanceBuilder {
 
     ActivityRun build() {
         return new ActivityRun(
-                step, iteration, startedAt, Duration.between(startedAt, lastChange), waiting, completed, critical, List.copyOf(decisions));
+                step,
+                iteration,
+                startedAt,
+                Duration.between(startedAt, lastChange),
+                waiting,
+                completed,
+                critical,
+                List.copyOf(decisions));
     }
 }

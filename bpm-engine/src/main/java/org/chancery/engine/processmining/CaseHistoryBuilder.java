@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.chancery.engine.CaseHistory;
-import org.chancery.engine.CaseHistory.EventType;
-import org.chancery.engine.CaseHistory.Event;
 import org.chancery.engine.CaseHistory.DecisionEvaluation;
+import org.chancery.engine.CaseHistory.Event;
+import org.chancery.engine.CaseHistory.EventType;
 import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.CaseService.Status;
 
@@ -49,7 +49,8 @@ final class CaseHistoryBuilder {
 
     void add(ParsedTransition transition) {
         if (transition.text("type").equals("status")) {
-            outcome = Status.valueOf(transition.members().path("facts").path("status").asText());
+            outcome = Status.valueOf(
+                    transition.members().path("facts").path("status").asText());
         } else if (!ended && transition.inherited("process").equals(service)) {
             // the next leader's clock may be behind the last one's
             now = transition.at().isAfter(now) ? transition.at() : now;
@@ -72,11 +73,13 @@ final class CaseHistoryBuilder {
                 activity.ifPresent(one -> onEnded(transition, one));
                 ended = element.equals(service) && transition.text("instance").isEmpty();
             }
-            case "claimed", "assigned" -> activity.ifPresent(one -> onAssignmentChanged(transition, one, EventType.CLAIMED));
+            case "claimed", "assigned" ->
+                activity.ifPresent(one -> onAssignmentChanged(transition, one, EventType.CLAIMED));
             case "released" -> activity.ifPresent(one -> onAssignmentChanged(transition, one, EventType.RELEASED));
             case "moved" -> activity.ifPresent(one -> one.step = model.steps().getOrDefault(element, one.step));
             case "taken" -> onFlowTaken(element, model);
-            case "decision" -> Optional.ofNullable(latest.get(element)).ifPresent(one -> one.decisions.add(toDecision(transition)));
+            case "decision" ->
+                Optional.ofNullable(latest.get(element)).ifPresent(one -> one.decisions.add(toDecision(transition)));
             default -> {}
         }
         ParsedTransition.texts(transition.members().path("flows")).forEach(flow -> onFlowTaken(flow, model));
@@ -84,14 +87,16 @@ final class CaseHistoryBuilder {
 
     private Optional<ActivityInstanceBuilder> startActivity(ParsedTransition transition, MiningModel model) {
         String element = transition.text("element");
-        ActivityInstanceBuilder cause = causes.causeOfStart(transition.entry(), element.replace(MULTI_INSTANCE_SUFFIX, ""));
+        ActivityInstanceBuilder cause =
+                causes.causeOfStart(transition.entry(), element.replace(MULTI_INSTANCE_SUFFIX, ""));
         if (element.endsWith(MULTI_INSTANCE_SUFFIX)) {
             bodies.add(transition.text("instance"));
         }
         return Optional.ofNullable(model.steps().get(element)).map(step -> {
             String scope = transition.text("scope");
             int iteration = bodies.contains(scope) ? 1 : iterations.merge(List.of(scope, element), 1, Integer::sum);
-            ActivityInstanceBuilder activity = new ActivityInstanceBuilder(step, iteration, transition.entry(), now, cause);
+            ActivityInstanceBuilder activity =
+                    new ActivityInstanceBuilder(step, iteration, transition.entry(), now, cause);
             activities.add(activity);
             latest.put(element, activity);
             return activity;
@@ -128,7 +133,9 @@ final class CaseHistoryBuilder {
     private static DecisionEvaluation toDecision(ParsedTransition transition) {
         JsonNode decision = transition.members().path("decision");
         return new DecisionEvaluation(
-                decision.path("key").asText(), decision.path("model").asText(), ParsedTransition.texts(decision.path("rules")));
+                decision.path("key").asText(),
+                decision.path("model").asText(),
+                ParsedTransition.texts(decision.path("rules")));
     }
 
     /**
@@ -142,7 +149,9 @@ final class CaseHistoryBuilder {
             return Optional.empty();
         }
         causes.markCriticalPath();
-        List<ActivityInstanceBuilder> shown = activities.stream().filter(activity -> visible.test(activity.step)).toList();
+        List<ActivityInstanceBuilder> shown = activities.stream()
+                .filter(activity -> visible.test(activity.step))
+                .toList();
         Map<ActivityInstanceBuilder, Integer> numbers = new HashMap<>();
         shown.forEach(activity -> numbers.put(activity, numbers.size()));
         return Optional.of(new CaseHistory(

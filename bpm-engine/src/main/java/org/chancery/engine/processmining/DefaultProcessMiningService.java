@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseHistory;
 import org.chancery.engine.ProcessMiningService;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.processmining.EndedCaseQuery.EndedCase;
-import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.statistics.StatisticsScope;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -78,7 +78,8 @@ public record DefaultProcessMiningService(
         List<EndedCase> page = page(cases, cases.period().from().toEpochMilli(), "", 1);
         while (!page.isEmpty()) {
             for (EndedCase ended : page) {
-                Optional<CaseHistory> history = readHistory(ended, new CaseHistoryBuilder(service, modelLookup), cases.scope());
+                Optional<CaseHistory> history =
+                        readHistory(ended, new CaseHistoryBuilder(service, modelLookup), cases.scope());
                 if (history.isPresent() && !reader.test(history.get())) {
                     return;
                 }
@@ -97,7 +98,8 @@ public record DefaultProcessMiningService(
         return model -> definitions.containsKey(model)
                 ? cache.computeIfAbsent(
                         model,
-                        hash -> MiningModel.of(models, service, definitions.get(hash).getFirst()))
+                        hash -> MiningModel.of(
+                                models, service, definitions.get(hash).getFirst()))
                 : MiningModel.NONE;
     }
 

@@ -20,7 +20,8 @@ final class DurationAccumulator {
 
     /** @param overTarget whether the duration exceeds a target; the bucket that contains the target is split there */
     void add(Duration time, boolean overTarget) {
-        Bucket band = new Bucket(2 * DurationBuckets.bucketOf(time.toMillis()) + (overTarget ? 1 : 0), 1, time.toMillis());
+        Bucket band =
+                new Bucket(2 * DurationBuckets.bucketOf(time.toMillis()) + (overTarget ? 1 : 0), 1, time.toMillis());
         bands.merge(band.number(), band, Bucket::plus);
         sum = sum.plus(time);
     }

@@ -23,7 +23,8 @@ record EndedCaseQuery(List<String> definitions, Period period, StatisticsScope s
     long count(Connection connection) {
         List<Object> values = new ArrayList<>();
         String sql = "select count(*)" + fromClause(period.from().toEpochMilli(), values);
-        return Jdbc.query(connection, sql, row -> row.getLong(1), values.toArray()).getFirst();
+        return Jdbc.query(connection, sql, row -> row.getLong(1), values.toArray())
+                .getFirst();
     }
 
     /** Returns the page after the case with this end time and number. */
@@ -40,7 +41,10 @@ record EndedCaseQuery(List<String> definitions, Period period, StatisticsScope s
                         values.toArray())
                 .stream()
                 .map(row -> new EndedCase(
-                        row.at(), row.number(), leaves.pseudonym(row.root()).orElse(""), leaves.findByCase(row.number())))
+                        row.at(),
+                        row.number(),
+                        leaves.pseudonym(row.root()).orElse(""),
+                        leaves.findByCase(row.number())))
                 .toList();
     }
 

@@ -21,7 +21,8 @@ record ParsedTransition(long entry, JsonNode header, JsonNode members) {
         try {
             JsonNode header = JSON.readTree(leaf.publicPart());
             JsonNode transitions = header.has("transitionsHash")
-                    ? JSON.readTree(privatePartReader.apply(leaf)
+                    ? JSON.readTree(privatePartReader
+                            .apply(leaf)
                             .orElseThrow(() -> new IOException("its private part cannot be decrypted"))
                             .details())
                     : header.path("transitions");

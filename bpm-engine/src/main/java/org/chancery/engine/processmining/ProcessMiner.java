@@ -24,7 +24,8 @@ public final class ProcessMiner {
     ProcessMiner() {}
 
     /** See {@link ProcessMiningService#analyse}. */
-    public static Analysis analyse(ProcessMiningService source, Actor actor, Selection selection, LongPredicate shouldContinue) {
+    public static Analysis analyse(
+            ProcessMiningService source, Actor actor, Selection selection, LongPredicate shouldContinue) {
         ProcessMiner miner = new ProcessMiner();
         source.forEachHistory(actor, selection, history -> {
             miner.add(history);
@@ -41,7 +42,9 @@ public final class ProcessMiner {
                 .filter(activity -> activity.step().kind() != Kind.SUBPROCESS)
                 .collect(Collectors.groupingBy(activity -> activity.step().element()))
                 .forEach((element, activities) -> steps.computeIfAbsent(
-                                element, first -> new StepTimeAccumulator(activities.getLast().step()))
+                                element,
+                                first -> new StepTimeAccumulator(
+                                        activities.getLast().step()))
                         .add(activities));
     }
 

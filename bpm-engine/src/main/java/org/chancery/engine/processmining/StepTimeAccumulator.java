@@ -2,8 +2,8 @@ package org.chancery.engine.processmining;
 
 import java.time.Duration;
 import java.util.List;
-import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.CaseHistory.ActivityRun;
+import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.ProcessMiningService.Bottleneck;
 
 /** Accumulates the waiting, working, critical-path and rework time of one step. */

@@ -8,8 +8,8 @@ import java.util.Set;
 import org.chancery.engine.CaseHistory;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.ProcessMiningService.Analysis;
-import org.chancery.engine.ProcessMiningService.VariantStep;
 import org.chancery.engine.ProcessMiningService.Variant;
+import org.chancery.engine.ProcessMiningService.VariantStep;
 
 /** Groups cases into process variants. */
 final class VariantCollector {

@@ -17,14 +17,14 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.RatingService;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseKeyProvider;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.ErasureRepository;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.ErasureRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -42,13 +42,16 @@ public record DefaultRatingService(
 
     @Override
     public void rate(Actor actor, String caseNumber, Grade grade, String comment, String phone) {
-        Map<String, String> personal = grade.isNegative() ? validatePersonalFields(comment.strip(), phone.strip()) : Map.of();
-        transactions.run(connection -> requireRateable(connection, actor, caseNumber)); // check first, so that a rejected request creates no key
+        Map<String, String> personal =
+                grade.isNegative() ? validatePersonalFields(comment.strip(), phone.strip()) : Map.of();
+        transactions.run(connection -> requireRateable(
+                connection, actor, caseNumber)); // check first, so that a rejected request creates no key
         if (!personal.isEmpty()) {
             new CaseKeyProvider(keys).getOrCreate(List.of(actor.personId()));
         }
         shard.replicateModels();
-        ActorContext.runAs(actor, () -> transactions.run(connection -> rate(connection, actor, caseNumber, grade, personal)));
+        ActorContext.runAs(
+                actor, () -> transactions.run(connection -> rate(connection, actor, caseNumber, grade, personal)));
     }
 
     private static Map<String, String> validatePersonalFields(String comment, String phone) {
@@ -79,9 +82,11 @@ public record DefaultRatingService(
                 .map(process -> followUps.start(connection, process, actor, rated, grade, personal));
         ratings.insert(rated, grade, clock.instant(), followUp.map(CaseEntity::number));
         // Never attach it to the rated case, whose audit trail, page and receipts are built from its records.
-        BusinessTransition transition = followUp.map(file -> new CaseEventRecorder(connection, file.rootId()).newTransition("rated"))
+        BusinessTransition transition = followUp.map(
+                        file -> new CaseEventRecorder(connection, file.rootId()).newTransition("rated"))
                 .orElseGet(() -> new BusinessTransition("rated", clock.instant()));
-        CaseEventRecorder.annotate(connection, new RatingCounters(connection).countRating(transition, rated.service(), grade));
+        CaseEventRecorder.annotate(
+                connection, new RatingCounters(connection).countRating(transition, rated.service(), grade));
         return grade;
     }
 
@@ -95,7 +100,8 @@ public record DefaultRatingService(
     }
 
     private static CaseEntity requireRateable(Connection connection, Actor actor, String caseNumber) {
-        CaseEntity file = findOwnCase(connection, actor, caseNumber).orElseThrow(() -> new NotFound("case", caseNumber));
+        CaseEntity file =
+                findOwnCase(connection, actor, caseNumber).orElseThrow(() -> new NotFound("case", caseNumber));
         Optional<EngineException> rejection = findRejection(connection, file);
         if (rejection.isPresent()) {
             throw rejection.get();
@@ -130,8 +136,8 @@ public record DefaultRatingService(
 
     @Override
     public Optional<Rating> find(Actor actor, String caseNumber) {
-        return transactions.run(connection ->
-                findOwnCase(connection, actor, caseNumber).flatMap(file -> new RatingRepository(connection).findByCase(caseNumber)));
+        return transactions.run(connection -> findOwnCase(connection, actor, caseNumber)
+                .flatMap(file -> new RatingRepository(connection).findByCase(caseNumber)));
     }
 
     @Override

@@ -17,7 +17,8 @@ import org.chancery.engine.persistence.CaseRepository;
  *
  * @param facts supplies a case's fields, except personal data and departments' internal notes
  */
-public record RatedCaseLookup(UserTaskService tasks, BiFunction<Connection, CaseEntity, List<CaseService.Field>> facts) {
+public record RatedCaseLookup(
+        UserTaskService tasks, BiFunction<Connection, CaseEntity, List<CaseService.Field>> facts) {
 
     Optional<RatedCase> find(Connection connection, Actor actor, String followUp) {
         CaseRepository cases = new CaseRepository(connection);

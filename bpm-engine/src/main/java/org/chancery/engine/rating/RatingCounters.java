@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.RatingService.Totals;
 import org.chancery.engine.RatingService.Exclusion;
 import org.chancery.engine.RatingService.Grade;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.RatingService.Totals;
 import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.register.RegisterRepository;
 
 /**
@@ -32,10 +32,12 @@ record RatingCounters(Connection connection) {
     }
 
     /** @return the transition to record */
-    BusinessTransition countFollowUp(BusinessTransition transition, String service, boolean inTime, Optional<Exclusion> excluded) {
+    BusinessTransition countFollowUp(
+            BusinessTransition transition, String service, boolean inTime, Optional<Exclusion> excluded) {
         increment(inTime ? IN_TIME : LATE, service);
         excluded.ifPresent(reason -> increment(reason.name(), service));
-        return transition.with("service", service)
+        return transition
+                .with("service", service)
                 .with("inTime", inTime)
                 .with("excluded", excluded.map(Exclusion::name).orElse(null));
     }

@@ -16,13 +16,13 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.RatingService;
 import org.chancery.engine.RatingService.Exclusion;
 import org.chancery.engine.RatingService.Grade;
+import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseKeyProvider;
 import org.chancery.engine.persistence.CaseNumberGenerator;
 import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.PersonalFieldRepository;
-import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardIdScheme;
 import org.chancery.ledger.SubjectKeyStore;
@@ -42,7 +42,8 @@ public final class RatingFollowUpHandler {
     private final CaseNumberGenerator numbers;
     private final Clock clock;
 
-    public RatingFollowUpHandler(RuntimeService runtime, DefaultModelService models, SubjectKeyStore keys, ShardContext shard, Clock clock) {
+    public RatingFollowUpHandler(
+            RuntimeService runtime, DefaultModelService models, SubjectKeyStore keys, ShardContext shard, Clock clock) {
         this.runtime = runtime;
         this.models = models;
         this.keys = keys;
@@ -68,13 +69,17 @@ public final class RatingFollowUpHandler {
             Grade grade,
             Map<String, String> personal) {
         CaseRepository cases = new CaseRepository(connection);
-        String number =
-                numbers.next(process.getKey(), taken -> cases.findByNumber(taken).isPresent());
+        String number = numbers.next(
+                process.getKey(), taken -> cases.findByNumber(taken).isPresent());
         cases.insert(newCase(process, rater, number));
         Map<String, String> commitments = new TreeMap<>();
         personal.forEach((field, value) -> {
-            byte[] key = new CaseKeyProvider(keys).requireExisting(List.of(rater.personId())).get(rater.personId());
-            commitments.put(field, new PersonalFieldRepository(connection, keys).put(number, field, rater.personId(), key, value));
+            byte[] key = new CaseKeyProvider(keys)
+                    .requireExisting(List.of(rater.personId()))
+                    .get(rater.personId());
+            commitments.put(
+                    field,
+                    new PersonalFieldRepository(connection, keys).put(number, field, rater.personId(), key, value));
         });
         Map<String, Object> variables = Map.of(
                 "applicant", rater.personId(),
@@ -119,12 +124,13 @@ public final class RatingFollowUpHandler {
             boolean completed = instance.getDeleteReason() == null;
             boolean inTime = completed && Boolean.TRUE.equals(instance.getVariable("answeredInTime"));
             Optional<Exclusion> excluded = Stream.of(Exclusion.values())
-                    .filter(reason ->
-                            completed && reason.name().toLowerCase(Locale.ROOT).equals(instance.getVariable("excludedAs")))
+                    .filter(reason -> completed
+                            && reason.name().toLowerCase(Locale.ROOT).equals(instance.getVariable("excludedAs")))
                     .findFirst();
             excluded.ifPresent(reason -> ratings.exclude(rated.caseNumber(), reason));
             CaseEventRecorder record = new CaseEventRecorder(connection, file.rootId());
-            record.add(new RatingCounters(connection).countFollowUp(record.newTransition("rating-settled"), rated.service(), inTime, excluded));
+            record.add(new RatingCounters(connection)
+                    .countFollowUp(record.newTransition("rating-settled"), rated.service(), inTime, excluded));
         });
     }
 }

@@ -38,11 +38,14 @@ final class AlignedSnapshotReader {
     <T> T read(Query<T> query) throws SQLException {
         ledger.advanceTo(applied.watermark()); // do most of the catch-up before opening the snapshot
         try (Connection snapshot = live.getConnection()) {
-            long watermark = applied.watermark(); // read before the first statement; if leaves are lost, the connection fails too
+            long watermark =
+                    applied.watermark(); // read before the first statement; if leaves are lost, the connection fails
+            // too
             int isolation = snapshot.getTransactionIsolation();
             DatabaseAuditor.beginSnapshot(snapshot);
             try {
-                Set<Long> markers = LeafMarkerRepository.findBetween(snapshot, watermark, applied.upperBound() + MAX_CONCURRENT_COMMITS);
+                Set<Long> markers = LeafMarkerRepository.findBetween(
+                        snapshot, watermark, applied.upperBound() + MAX_CONCURRENT_COMMITS);
                 long top = markers.isEmpty() ? watermark : Collections.max(markers) + 1;
                 synchronized (ledger) {
                     ledger.advanceTo(top);

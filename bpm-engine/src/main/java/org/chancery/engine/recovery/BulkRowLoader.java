@@ -41,7 +41,8 @@ final class BulkRowLoader {
      * @param database a database that is not in use
      * @param connection a connection to it
      */
-    BulkRowLoader(DataSource database, Connection connection, GatedSchema schema, LedgerStateStore state) throws SQLException {
+    BulkRowLoader(DataSource database, Connection connection, GatedSchema schema, LedgerStateStore state)
+            throws SQLException {
         this.database = database;
         this.connection = connection;
         this.schema = schema;
@@ -121,7 +122,8 @@ final class BulkRowLoader {
     }
 
     private void load(Connection connection, TableDefinition table) throws SQLException {
-        String placeholders = String.join(", ", Collections.nCopies(table.columns().size(), "?"));
+        String placeholders =
+                String.join(", ", Collections.nCopies(table.columns().size(), "?"));
         List<LedgerStateStore.Row> first = new ArrayList<>();
         try (PreparedStatement insert = connection.prepareStatement(
                 "insert into " + table.name() + " (" + table.allColumns() + ") values (" + placeholders + ")")) {
@@ -140,7 +142,8 @@ final class BulkRowLoader {
         }
     }
 
-    private void insert(PreparedStatement insert, TableDefinition table, List<LedgerStateStore.Row> rows) throws SQLException {
+    private void insert(PreparedStatement insert, TableDefinition table, List<LedgerStateStore.Row> rows)
+            throws SQLException {
         if (rows.isEmpty()) {
             return;
         }

@@ -12,8 +12,8 @@ import javax.sql.DataSource;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.OfflineAuditResult;
-import org.chancery.engine.gate.AppliedLeafSet;
 import org.chancery.engine.gate.ActiveSchemaVersion;
+import org.chancery.engine.gate.AppliedLeafSet;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.ledger.Ledger;
@@ -68,7 +68,8 @@ public final class DatabaseAuditor {
                 return new OfflineAuditResult.NoEntries();
             }
             return new OfflineAuditResult.Compared(
-                    compare(snapshot, tables, applied, expectedLeaves(applied, size), size), offline.wasClosedCleanly());
+                    compare(snapshot, tables, applied, expectedLeaves(applied, size), size),
+                    offline.wasClosedCleanly());
         } catch (SQLException e) {
             return offline.toAuditResult(e);
         }
@@ -96,7 +97,8 @@ public final class DatabaseAuditor {
      */
     public AuditReport audit(DataSource live, AppliedLeafSet confirmed) throws SQLException {
         try (Connection snapshot = live.getConnection()) {
-            AppliedLeafSet before = confirmed.copy(); // copy before the first statement; if leaves are lost, the connection fails too
+            AppliedLeafSet before =
+                    confirmed.copy(); // copy before the first statement; if leaves are lost, the connection fails too
             long size = ledger.head().size(); // the snapshot need not contain later leaves
             int isolation = snapshot.getTransactionIsolation();
             beginSnapshot(snapshot);
@@ -122,7 +124,8 @@ public final class DatabaseAuditor {
      *
      * @param expected the leaves that must be present, which are replayed
      */
-    private AuditReport compare(Connection snapshot, LiveSchema tables, AppliedLeafSet applied, AppliedLeafSet expected, long size)
+    private AuditReport compare(
+            Connection snapshot, LiveSchema tables, AppliedLeafSet applied, AppliedLeafSet expected, long size)
             throws SQLException {
         long top = Math.min(applied.upperBound(), size);
         try {

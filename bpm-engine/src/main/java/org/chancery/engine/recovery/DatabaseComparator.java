@@ -46,13 +46,18 @@ final class DatabaseComparator {
                 throw e;
             }
             differences.add(new Difference(
-                    table.name(), ALL, ALL, "(" + expectedCount + " rows)", "(cannot be read: " + e.getMessage() + ")"));
+                    table.name(),
+                    ALL,
+                    ALL,
+                    "(" + expectedCount + " rows)",
+                    "(cannot be read: " + e.getMessage() + ")"));
             return;
         }
         expected.forEach((key, values) -> differences.addAll(RowDiffer.diff(common, key.toArray(), values, null)));
     }
 
-    private void compareRow(TableDefinition table, Object[] key, Object[] values, Map<List<Object>, Object[]> expected) {
+    private void compareRow(
+            TableDefinition table, Object[] key, Object[] values, Map<List<Object>, Object[]> expected) {
         rows++;
         differences.addAll(RowDiffer.diff(table, key, expected.remove(Arrays.asList(key)), values));
     }

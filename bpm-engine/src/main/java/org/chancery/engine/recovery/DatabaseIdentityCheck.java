@@ -41,7 +41,8 @@ final class DatabaseIdentityCheck {
 
     /** Returns whether the session is uninterrupted. The result is cached for a second. */
     boolean verify() throws SQLException {
-        if (!(database instanceof PostgresConnectionPool pool) || !disconnected && !recheck && System.nanoTime() - lastChecked < CHECK_INTERVAL_NANOS) {
+        if (!(database instanceof PostgresConnectionPool pool)
+                || !disconnected && !recheck && System.nanoTime() - lastChecked < CHECK_INTERVAL_NANOS) {
             return true;
         }
         recheck = false;

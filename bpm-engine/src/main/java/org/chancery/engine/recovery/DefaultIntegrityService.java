@@ -66,9 +66,15 @@ public final class DefaultIntegrityService implements IntegrityService, AutoClos
             Runnable onSnapshot) {
         TimerSettings timers = config.timers();
         IntegrityScanner scanner = new IntegrityScanner(
-                ledger, database, gate, config.clock(), config.stateDirectory().map(LedgerStateStore::fileIn), timers.integrityScan());
+                ledger,
+                database,
+                gate,
+                config.clock(),
+                config.stateDirectory().map(LedgerStateStore::fileIn),
+                timers.integrityScan());
         Optional<StateHashExchange> peers = ledger.messaging()
-                .map(members -> new StateHashExchange(members, scanner::recentHashes, config.clock(), timers.stateComparison()));
+                .map(members -> new StateHashExchange(
+                        members, scanner::recentHashes, config.clock(), timers.stateComparison()));
         Optional<PendingRestorationFile> note = config.stateDirectory().map(PendingRestorationFile::new);
         Optional<StateSnapshotWriter> snapshots = createSnapshotWriter(config, ledger);
         scanner.start(
@@ -84,7 +90,8 @@ public final class DefaultIntegrityService implements IntegrityService, AutoClos
         Optional<LeaderEligibilityMonitor> eligibility = ledger.messaging()
                 .map(members -> LeaderEligibilityMonitor.start(
                         members, recovery.candidacy(), () -> scanner.findings().count() > 0));
-        return new DefaultIntegrityService(config.nodeId(), scanner, peers, snapshots, eligibility, gate, recovery, restorations);
+        return new DefaultIntegrityService(
+                config.nodeId(), scanner, peers, snapshots, eligibility, gate, recovery, restorations);
     }
 
     /** Snapshots are only for peers, since this node has its own ledger state. */
@@ -116,7 +123,8 @@ public final class DefaultIntegrityService implements IntegrityService, AutoClos
     }
 
     private SortedMap<String, PeerComparison> peerAgreement() {
-        SortedMap<String, PeerComparison> nodes = peers.map(StateHashExchange::recentResults).orElseGet(TreeMap::new);
+        SortedMap<String, PeerComparison> nodes =
+                peers.map(StateHashExchange::recentResults).orElseGet(TreeMap::new);
         snapshots.map(StateSnapshotWriter::disagreements).ifPresent(nodes::putAll);
         return nodes;
     }

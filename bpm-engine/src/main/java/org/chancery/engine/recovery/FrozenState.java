@@ -14,7 +14,11 @@ import org.h2.mvstore.Cursor;
  * @param rows a cursor over the keys and rows of each table
  */
 record FrozenState(
-        StateHash hash, UUID lastRecordId, byte[] fingerprint, Map<String, Cursor<byte[], byte[]>> rows, Runnable release)
+        StateHash hash,
+        UUID lastRecordId,
+        byte[] fingerprint,
+        Map<String, Cursor<byte[], byte[]>> rows,
+        Runnable release)
         implements AutoCloseable {
 
     long size() {

@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.sql.DataSource;
-import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.gate.CommitFailpoints;
-import org.chancery.engine.gate.AppliedLeafSet;
-import org.chancery.engine.gate.LeafMarkerRepository;
 import org.chancery.engine.gate.ActiveSchemaVersion;
-import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.gate.AppliedLeafSet;
+import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.gate.LeafMarkerRepository;
 import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.ledger.AppendResult;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.NodeSigningKey;
 import org.slf4j.Logger;
@@ -61,7 +61,12 @@ public final class GenesisInitializer {
      * @throws LedgerException.NoQuorum if the log is empty and no leader is elected in time
      */
     public CommitGate prepare(
-            String node, DataSource database, Ledger ledger, Clock clock, CommitFailpoints failpoints, long timeoutMillis)
+            String node,
+            DataSource database,
+            Ledger ledger,
+            Clock clock,
+            CommitFailpoints failpoints,
+            long timeoutMillis)
             throws SQLException, InterruptedException {
         try (Connection connection = database.getConnection()) {
             if (connection.getAutoCommit()) {
@@ -96,7 +101,8 @@ public final class GenesisInitializer {
         }
         Optional<Map<String, Object>> upgrade = ActiveSchemaVersion.upgradeTo(connection, version);
         List<RowImage> rows = SchemaInstaller.readAllRows(connection, gate.schema());
-        Optional<AppendResult> leaf = append(ledger, term -> gate.records().createGenesis(rows, upgrade, term), deadline);
+        Optional<AppendResult> leaf =
+                append(ledger, term -> gate.records().createGenesis(rows, upgrade, term), deadline);
         if (leaf.isEmpty() || leaf.get().index() != 0) {
             clearDatabase(connection, gate);
             return;

@@ -33,14 +33,19 @@ record IntegrityFindings(List<DivergentRow> rows, List<Difference> schemaDiffere
 
     /** Returns the table and key or column of each difference. Safe to log: no values and no injected keys. */
     List<String> loggableNames() {
-        Stream<String> schemaNames = schemaDifferences.stream().map(difference -> difference.table() + " " + difference.column());
-        return Stream.concat(schemaNames, rows.stream().map(DivergentRow::toPublicRow).map(row -> row.table() + " " + row.key()))
+        Stream<String> schemaNames =
+                schemaDifferences.stream().map(difference -> difference.table() + " " + difference.column());
+        return Stream.concat(
+                        schemaNames,
+                        rows.stream().map(DivergentRow::toPublicRow).map(row -> row.table() + " " + row.key()))
                 .toList();
     }
 
     /** Returns a copy without the restored rows. */
     IntegrityFindings without(List<DivergentRow> restored) {
         return new IntegrityFindings(
-                rows.stream().filter(row -> !restored.contains(row)).toList(), schemaDifferences, differingRows - restored.size());
+                rows.stream().filter(row -> !restored.contains(row)).toList(),
+                schemaDifferences,
+                differingRows - restored.size());
     }
 }

@@ -194,7 +194,8 @@ final class IntegrityScan {
     }
 
     private static List<DivergentRow> compare(
-            Connection snapshot, InFlightRows inFlight, TableDefinition table, List<LedgerStateStore.Row> rows) throws SQLException {
+            Connection snapshot, InFlightRows inFlight, TableDefinition table, List<LedgerStateStore.Row> rows)
+            throws SQLException {
         Map<ByteBuffer, Object[]> live = LiveRowReader.read(
                 snapshot, table, rows.stream().map(LedgerStateStore.Row::key).toList());
         List<DivergentRow> differing = new ArrayList<>();

@@ -234,14 +234,17 @@ public final class IntegrityScanner implements AutoCloseable {
             }
             boolean urgent = scan.isSearching() && findings.count() == 0; // nothing has been reported yet
             if (!isScanRequested() && !urgent) {
-                sleep(Math.min(SLEEP_FACTOR * since(at).toMillis(), -since(throttleEnds).toMillis()));
+                sleep(Math.min(
+                        SLEEP_FACTOR * since(at).toMillis(),
+                        -since(throttleEnds).toMillis()));
             }
             compareWithPeers();
         }
         if (!stopped && publish(scan.findings(), true)) {
             failure = null;
             lastScanNanos = System.nanoTime();
-            lastScan = Optional.of(new ScanSummary(clock.instant(), Duration.between(from, clock.instant()), scan.rows()));
+            lastScan =
+                    Optional.of(new ScanSummary(clock.instant(), Duration.between(from, clock.instant()), scan.rows()));
             synchronized (this) {
                 ended = started;
                 notifyAll();

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +39,8 @@ final class LeaderEligibilityMonitor implements AutoCloseable {
     }
 
     /** @param differs whether this node's database is known to differ from the ledger; must not block */
-    static LeaderEligibilityMonitor start(ClusterMessaging members, LeadershipCandidacy candidacy, BooleanSupplier differs) {
+    static LeaderEligibilityMonitor start(
+            ClusterMessaging members, LeadershipCandidacy candidacy, BooleanSupplier differs) {
         LeaderEligibilityMonitor monitor = new LeaderEligibilityMonitor(members, candidacy, differs);
         members.registerHandler(TOPIC, request -> candidacy.canWrite() && !differs.getAsBoolean() ? YES : NO);
         Thread.ofPlatform().name("standing-back").daemon().start(monitor::run);

@@ -1,8 +1,8 @@
 package org.chancery.engine.recovery;
 
 import java.time.Duration;
-import org.chancery.ledger.Ledger;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.Ledger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,8 +97,7 @@ final class LeadershipCandidacy {
                 return;
             }
             if (healthy) {
-                LOG.warn(
-                        "This node is the leader but cannot commit; its disk may be slow. Handing over leadership");
+                LOG.warn("This node is the leader but cannot commit; its disk may be slow. Handing over leadership");
             }
             cooldownEnds = System.nanoTime() + COOLDOWN.toNanos();
         }

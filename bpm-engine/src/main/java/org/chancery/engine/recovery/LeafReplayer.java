@@ -11,8 +11,8 @@ import javax.sql.DataSource;
 import org.chancery.engine.gate.AppliedLeafSet;
 import org.chancery.engine.gate.LeafMarkerRepository;
 import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.RowImage;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -92,7 +92,8 @@ final class LeafReplayer {
             connection.setAutoCommit(false);
             try {
                 for (int i = 0; i < leaves.size(); i += BATCH_SIZE) {
-                    applyBatch(connection, applier, leaves.subList(i, Math.min(leaves.size(), i + BATCH_SIZE)), touched);
+                    applyBatch(
+                            connection, applier, leaves.subList(i, Math.min(leaves.size(), i + BATCH_SIZE)), touched);
                 }
             } catch (SQLException | RuntimeException e) {
                 connection.rollback();
@@ -110,7 +111,8 @@ final class LeafReplayer {
                 continue; // its commit succeeded although it was reported as failed
             }
             ReplayHeader part = ReplayHeader.parse(leaf);
-            Optional<PrivatePart> decoded = leaf.privatePart().length > 0 ? Optional.of(decrypt(leaf)) : Optional.empty();
+            Optional<PrivatePart> decoded =
+                    leaf.privatePart().length > 0 ? Optional.of(decrypt(leaf)) : Optional.empty();
             // Marker first: a commit on a broken connection may still be in flight. The conflict then fails this
             // attempt here, instead of looking like a divergence, and the retry finds the marker.
             LeafMarkerRepository.insert(

@@ -43,8 +43,11 @@ final class LedgerIdentityCheck {
         long size = ledger.head().size();
         try (Connection connection = database.getConnection()) {
             for (long leaf : new long[] {0, applied.upperBound() - 1}) {
-                Optional<UUID> recordId = leaf < 0 || leaf >= size ? Optional.empty() : LeafMarkerRepository.findRecordId(connection, leaf);
-                if (recordId.isPresent() && !recordId.get().equals(ledger.leaf(leaf).id())) {
+                Optional<UUID> recordId = leaf < 0 || leaf >= size
+                        ? Optional.empty()
+                        : LeafMarkerRepository.findRecordId(connection, leaf);
+                if (recordId.isPresent()
+                        && !recordId.get().equals(ledger.leaf(leaf).id())) {
                     throw new LedgerDivergenceException(leaf, "the database holds a record of another ledger", null);
                 }
             }

@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.chancery.engine.StateHash;
 import org.chancery.engine.rowimage.CanonicalRowCodec;
+import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.RowImage.Change;
-import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowSetHash;
 import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.ledger.Ledger;
@@ -115,8 +115,8 @@ final class LedgerStateStore implements AutoCloseable {
             if (!ledger.cipher().usesLatestKey(encrypted)) {
                 return false; // a removed member could have forged it with the old key
             }
-            ByteBuffer hashes =
-                    ByteBuffer.wrap(ledger.cipher().decrypt(ledger.leaf(leaves - 1).id(), encrypted));
+            ByteBuffer hashes = ByteBuffer.wrap(
+                    ledger.cipher().decrypt(ledger.leaf(leaves - 1).id(), encrypted));
             byte[] fingerprint = new byte[GatedSchema.FINGERPRINT_LENGTH];
             hashes.get(fingerprint);
             size = leaves;
@@ -254,7 +254,9 @@ final class LedgerStateStore implements AutoCloseable {
         if (size % COMPARISON_INTERVAL == 0) {
             rememberHash();
         }
-        if (size % snapshotInterval == 0 && ledger.head().size() < size + snapshotInterval) { // skip a snapshot that would be superseded immediately
+        if (size % snapshotInterval == 0
+                && ledger.head().size()
+                        < size + snapshotInterval) { // skip a snapshot that would be superseded immediately
             snapshotListener.accept(freeze());
         }
         if (file.needsSave()) {
@@ -280,7 +282,11 @@ final class LedgerStateStore implements AutoCloseable {
         for (int i = 0; i < image.columns().length; i++) {
             values[image.columns()[i]] = image.values()[i];
         }
-        rows.put(key, before, CanonicalRowCodec.encodeKey(table, CanonicalRowCodec.keyOf(table, values)), CanonicalRowCodec.encode(table, values));
+        rows.put(
+                key,
+                before,
+                CanonicalRowCodec.encodeKey(table, CanonicalRowCodec.keyOf(table, values)),
+                CanonicalRowCodec.encode(table, values));
     }
 
     /** Returns all tables derived from the ledger, including the marker tables, in alphabetical order. */

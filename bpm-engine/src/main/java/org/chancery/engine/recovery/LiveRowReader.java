@@ -21,7 +21,8 @@ final class LiveRowReader {
     private LiveRowReader() {}
 
     /** Returns the values of all columns by {@link CanonicalRowCodec#encodeKey}. Missing rows are omitted. */
-    static Map<ByteBuffer, Object[]> read(Connection connection, TableDefinition table, List<Object[]> keys) throws SQLException {
+    static Map<ByteBuffer, Object[]> read(Connection connection, TableDefinition table, List<Object[]> keys)
+            throws SQLException {
         Map<ByteBuffer, Object[]> found = new HashMap<>();
         if (keys.isEmpty()) {
             return found;
@@ -32,7 +33,9 @@ final class LiveRowReader {
             for (int from = 0; from < keys.size(); from += batchSize) {
                 bind(query, table, keys, from, batchSize);
                 TableScanner.read(
-                        query, table, (key, values) -> found.put(ByteBuffer.wrap(CanonicalRowCodec.encodeKey(table, key)), values));
+                        query,
+                        table,
+                        (key, values) -> found.put(ByteBuffer.wrap(CanonicalRowCodec.encodeKey(table, key)), values));
             }
         }
         return found;
@@ -46,7 +49,8 @@ final class LiveRowReader {
     }
 
     /** The last batch is padded by repeating its last key. */
-    private static void bind(PreparedStatement query, TableDefinition table, List<Object[]> keys, int from, int batchSize)
+    private static void bind(
+            PreparedStatement query, TableDefinition table, List<Object[]> keys, int from, int batchSize)
             throws SQLException {
         int next = 1;
         for (int i = 0; i < batchSize; i++) {

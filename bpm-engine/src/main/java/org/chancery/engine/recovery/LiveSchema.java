@@ -32,7 +32,8 @@ final class LiveSchema {
                 ResultSet rows = query.executeQuery()) {
             while (rows.next()) {
                 String table = rows.getString(1).toUpperCase(Locale.ROOT);
-                if (baseTables.contains(rows.getString(1)) && (GatedSchema.isGated(table) || GatedSchema.isMarkerTable(table))) {
+                if (baseTables.contains(rows.getString(1))
+                        && (GatedSchema.isGated(table) || GatedSchema.isMarkerTable(table))) {
                     tables.columns
                             .computeIfAbsent(table, name -> new TreeSet<>())
                             .add(rows.getString(2).toUpperCase(Locale.ROOT));

@@ -10,8 +10,8 @@ import javax.sql.DataSource;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.h2.H2Directory;
 import org.chancery.engine.h2.H2ConnectionPool;
+import org.chancery.engine.h2.H2Directory;
 import org.chancery.ledger.LedgerException;
 
 /** Opens a node's H2 or PostgreSQL database. Commits are not synced to disk; lost ones are replayed from the ledger. */
@@ -44,8 +44,10 @@ public final class NodeDatabase {
         }
     }
 
-    private static EngineConfig.Database.UnusableException unusable(EngineConfig.Database.Postgres config, Exception cause) {
-        String clause = String.valueOf(cause.getMessage()).replaceFirst("\\.$", ""); // only some driver messages end with a full stop
+    private static EngineConfig.Database.UnusableException unusable(
+            EngineConfig.Database.Postgres config, Exception cause) {
+        String clause = String.valueOf(cause.getMessage())
+                .replaceFirst("\\.$", ""); // only some driver messages end with a full stop
         return new EngineConfig.Database.UnusableException(
                 "The database " + config.url() + " cannot be used: " + clause + ". Nothing was started or changed.",
                 cause);

@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.ConformanceReport;
-import org.chancery.engine.ConformanceReport.Kind;
 import org.chancery.engine.ConformanceReport.Finding;
+import org.chancery.engine.ConformanceReport.Kind;
 import org.chancery.engine.conformance.CaseConformance;
-import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.conformance.CheckerFindingFormatter;
-import org.chancery.engine.gate.RecordDigests;
+import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.gate.AppliedLeafSet;
+import org.chancery.engine.gate.RecordDigests;
 import org.chancery.ledger.Ledger;
 
 /** Checks the conformance of a whole ledger without a running node. Models come from replaying the ledger. */

@@ -15,8 +15,7 @@ final class OfflineDatabase {
     private static final String H2_READ_ONLY = ";TIME ZONE=UTC;ACCESS_MODE_DATA=r;IFEXISTS=TRUE;TRACE_LEVEL_FILE=0";
 
     /** Thrown if a running node holds the PostgreSQL database. */
-    private static final class InUseException extends SQLException {
-    }
+    private static final class InUseException extends SQLException {}
 
     private final EngineConfig.Database database;
 
@@ -35,7 +34,8 @@ final class OfflineDatabase {
 
     Connection open() throws SQLException {
         return switch (database) {
-            case EngineConfig.Database.Memory none -> throw new SQLException("an in-memory database does not outlive its node");
+            case EngineConfig.Database.Memory none ->
+                throw new SQLException("an in-memory database does not outlive its node");
             case EngineConfig.Database.H2 h2 ->
                 DriverManager.getConnection(new H2Directory(h2.directory()).url() + H2_READ_ONLY, "sa", "");
             case EngineConfig.Database.Postgres pg -> openPostgres(pg);

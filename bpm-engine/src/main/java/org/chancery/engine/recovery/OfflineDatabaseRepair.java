@@ -76,8 +76,9 @@ public final class OfflineDatabaseRepair {
                 more = scan.next();
             }
             IntegrityFindings findings = scan.findings();
-            long restored =
-                    findings.differingRows() > IntegrityService.MAX_REPORTED_ROWS ? 0 : restore(database, state, findings.rows(), reason);
+            long restored = findings.differingRows() > IntegrityService.MAX_REPORTED_ROWS
+                    ? 0
+                    : restore(database, state, findings.rows(), reason);
             state.save();
             return new OfflineRepairResult.Compared(findings.differences(), findings.differingRows(), restored);
         }
@@ -90,7 +91,8 @@ public final class OfflineDatabaseRepair {
             new SchemaInstaller().create(connection);
             GatedSchema schema = GatedSchema.load(connection);
             List<TableDefinition> markerTables = GatedSchema.loadMarkerTables(connection);
-            return new LedgerStateStore(ledger, schema, markerTables, config.stateDirectory().map(LedgerStateStore::fileIn));
+            return new LedgerStateStore(
+                    ledger, schema, markerTables, config.stateDirectory().map(LedgerStateStore::fileIn));
         }
     }
 

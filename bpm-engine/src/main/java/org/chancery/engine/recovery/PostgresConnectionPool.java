@@ -22,8 +22,9 @@ final class PostgresConnectionPool extends HikariDataSource {
      * Commits are asynchronous, since the ledger is the redo log. Keepalives end a dead client's session within half a
      * minute, which frees its locks for the next node. The lock timeout matches H2's.
      */
-    private static final String SESSION_OPTIONS = "-c synchronous_commit=off -c lock_timeout=10000 -c tcp_keepalives_idle=10"
-            + " -c tcp_keepalives_interval=5 -c tcp_keepalives_count=3";
+    private static final String SESSION_OPTIONS =
+            "-c synchronous_commit=off -c lock_timeout=10000 -c tcp_keepalives_idle=10"
+                    + " -c tcp_keepalives_interval=5 -c tcp_keepalives_count=3";
 
     /** Long enough for a query that scans a large table. */
     private static final int SOCKET_TIMEOUT_SECONDS = 60;
@@ -150,7 +151,6 @@ final class PostgresConnectionPool extends HikariDataSource {
 
     /** Creates the pool's connections. Settings in the JDBC URL apply, except those that correctness depends on. */
     private static final class LockingDataSource extends PGSimpleDataSource {
-
 
         private final transient PostgresNodeLock lock;
 

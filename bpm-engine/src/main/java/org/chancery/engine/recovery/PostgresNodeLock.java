@@ -134,8 +134,8 @@ final class PostgresNodeLock implements AutoCloseable {
     /** Admits a new connection if it reached the server on which this node holds its locks. */
     boolean admit(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("select pg_try_advisory_lock_shared" + lockArguments(schema, WORK)
-                        + ", pg_try_advisory_lock_shared(" + sessionToken + ")")) {
+                ResultSet row = statement.executeQuery("select pg_try_advisory_lock_shared"
+                        + lockArguments(schema, WORK) + ", pg_try_advisory_lock_shared(" + sessionToken + ")")) {
             row.next();
             return row.getBoolean(1) && !row.getBoolean(2);
         }

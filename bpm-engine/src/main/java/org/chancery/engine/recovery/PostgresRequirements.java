@@ -74,10 +74,10 @@ final class PostgresRequirements {
             return Optional.of("it contains tables of another application, such as "
                     + found.tableNames().iterator().next() + "; use an empty database");
         }
-        return found.findDifference(EXPECTED_SCHEMAS.computeIfAbsent(SchemaMigrator.installedVersion(connection), PostgresRequirements::expectedSchema))
-                .map(table ->
-                        "its table " + table + " does not match this version of Chancery; drop the database and"
-                                + " recreate it, and it will be rebuilt from the ledger");
+        return found.findDifference(EXPECTED_SCHEMAS.computeIfAbsent(
+                        SchemaMigrator.installedVersion(connection), PostgresRequirements::expectedSchema))
+                .map(table -> "its table " + table + " does not match this version of Chancery; drop the database and"
+                        + " recreate it, and it will be rebuilt from the ledger");
     }
 
     private static LiveSchema expectedSchema(int version) {

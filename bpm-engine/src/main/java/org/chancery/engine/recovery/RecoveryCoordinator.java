@@ -156,8 +156,8 @@ public final class RecoveryCoordinator implements AutoCloseable {
         Throwable last = failure;
         if (last == null && isAheadOfLedger() && gate.isAnotherNodeLeader()) {
             return new EngineException.Failed(
-                    "the database holds " + gate.appliedLeaves().watermark() + " leaves, but this node's ledger has only "
-                            + ledgerSize,
+                    "the database holds " + gate.appliedLeaves().watermark()
+                            + " leaves, but this node's ledger has only " + ledgerSize,
                     null);
         }
         return last == null || last instanceof LedgerException.NoQuorum
@@ -174,7 +174,9 @@ public final class RecoveryCoordinator implements AutoCloseable {
         }
         LedgerStatus now = ledger.status();
         if (gate.isOpen()) {
-            return keyStoreOutage.isPersistent(!now.subjectKeyQuorum()) ? EngineAvailability.NO_PERSON_KEYS : EngineAvailability.OPEN;
+            return keyStoreOutage.isPersistent(!now.subjectKeyQuorum())
+                    ? EngineAvailability.NO_PERSON_KEYS
+                    : EngineAvailability.OPEN;
         }
         if (standby && now.quorum()) {
             return EngineAvailability.STANDBY;
@@ -251,7 +253,10 @@ public final class RecoveryCoordinator implements AutoCloseable {
     private void runOnce() throws SQLException, InterruptedException {
         boolean diskSpace = hasDiskSpace();
         if (gate.isOpen()) {
-            if (diskSpace && canStayOpen(ledger.writableTerm()) && quiescedTasks.isEmpty() && databaseIdentity.verify()) {
+            if (diskSpace
+                    && canStayOpen(ledger.writableTerm())
+                    && quiescedTasks.isEmpty()
+                    && databaseIdentity.verify()) {
                 notifier.notifyOpened();
                 return;
             }
@@ -329,7 +334,8 @@ public final class RecoveryCoordinator implements AutoCloseable {
         if (term.isPresent()) {
             writableAt = System.nanoTime();
         }
-        return term.map(now -> now == openTerm).orElseGet(() -> System.nanoTime() - writableAt < unwritableGrace.toNanos());
+        return term.map(now -> now == openTerm)
+                .orElseGet(() -> System.nanoTime() - writableAt < unwritableGrace.toNanos());
     }
 
     private void openGate(long term) throws SQLException, InterruptedException {
@@ -346,7 +352,8 @@ public final class RecoveryCoordinator implements AutoCloseable {
         }
         candidacy.onBarrierCommitted();
         if (gate.appliedLeaves().upperBound() > barrier.index()) {
-            String detail = "the database holds " + gate.appliedLeaves().upperBound() + " leaves, the ledger had " + barrier.index();
+            String detail = "the database holds " + gate.appliedLeaves().upperBound() + " leaves, the ledger had "
+                    + barrier.index();
             throw new LedgerDivergenceException(barrier.index(), detail, null);
         }
         catchUp(barrier.index() + 1);

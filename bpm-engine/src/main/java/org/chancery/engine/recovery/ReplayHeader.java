@@ -19,7 +19,9 @@ record ReplayHeader(String kind) {
             if (version > LedgerRecordFactory.VERSION) {
                 throw LedgerDivergenceException.newerFormat(leaf.index());
             }
-            if (root == null || version != LedgerRecordFactory.VERSION || !root.path("kind").isTextual()) {
+            if (root == null
+                    || version != LedgerRecordFactory.VERSION
+                    || !root.path("kind").isTextual()) {
                 throw new IOException("it is not a record of version " + LedgerRecordFactory.VERSION);
             }
             String kind = root.path("kind").asText();

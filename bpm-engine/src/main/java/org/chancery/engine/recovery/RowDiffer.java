@@ -27,8 +27,8 @@ final class RowDiffer {
         }
         return ledger == live
                 ? List.of()
-                : List.of(
-                        new Difference(table.name(), table.formatKey(key), ALL, format(table, ledger), format(table, live)));
+                : List.of(new Difference(
+                        table.name(), table.formatKey(key), ALL, format(table, ledger), format(table, live)));
     }
 
     private static List<Difference> diffCells(TableDefinition table, Object[] key, Object[] ledger, Object[] live) {

@@ -1,6 +1,5 @@
 package org.chancery.engine.recovery;
 
-import org.chancery.engine.rowimage.TableId;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.TableDefinition;
+import org.chancery.engine.rowimage.TableId;
 
 /** Applies row images in order on one connection. Prepared statements are cached per table and column set. */
 final class RowImageApplier implements AutoCloseable {
@@ -34,12 +34,14 @@ final class RowImageApplier implements AutoCloseable {
                 count = execute(image);
             } catch (SQLException e) {
                 if (e.getSQLState() != null && e.getSQLState().startsWith("23")) {
-                    throw new LedgerDivergenceException(leaf, image.change() + " " + describe(image) + ": " + e.getMessage(), e);
+                    throw new LedgerDivergenceException(
+                            leaf, image.change() + " " + describe(image) + ": " + e.getMessage(), e);
                 }
                 throw e;
             }
             if (count != 1) {
-                throw new LedgerDivergenceException(leaf, image.change() + " " + describe(image) + " found no row", null);
+                throw new LedgerDivergenceException(
+                        leaf, image.change() + " " + describe(image) + " found no row", null);
             }
         }
     }

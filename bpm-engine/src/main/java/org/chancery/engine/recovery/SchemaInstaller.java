@@ -1,6 +1,5 @@
 package org.chancery.engine.recovery;
 
-import org.chancery.engine.rowimage.SchemaModules;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -13,16 +12,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.chancery.engine.gate.CasePseudonymRegistry;
 import org.chancery.engine.gate.AppliedLeafSet;
+import org.chancery.engine.gate.CasePseudonymRegistry;
 import org.chancery.engine.gate.LeafMarkerRepository;
 import org.chancery.engine.h2.H2ConnectionPool;
-import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.register.RegisterRepository;
 import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.engine.rowimage.SqlScript;
 import org.chancery.engine.rowimage.TableDefinition;
-import org.chancery.engine.register.RegisterRepository;
 
 /**
  * Creates the schema: Operaton's scripts for the database product, then Chancery's tables. It bypasses the gate and
@@ -50,7 +50,8 @@ public final class SchemaInstaller {
 
     /** @param moreTables portable DDL for additional gated tables */
     SchemaInstaller(List<String> moreTables) {
-        List<String> statements = new ArrayList<>(SchemaModules.statements(SchemaVersions.FIRST).orElseThrow());
+        List<String> statements =
+                new ArrayList<>(SchemaModules.statements(SchemaVersions.FIRST).orElseThrow());
         statements.addAll(RegisterRepository.DDL);
         statements.addAll(CasePseudonymRegistry.DDL);
         statements.addAll(moreTables);
@@ -108,7 +109,8 @@ public final class SchemaInstaller {
                 FINGERPRINTS.put(ownTables, GatedSchema.load(fresh).fingerprint());
             }
         }
-        if (!Arrays.equals(FINGERPRINTS.get(ownTables), GatedSchema.load(connection).fingerprint())) {
+        if (!Arrays.equals(
+                FINGERPRINTS.get(ownTables), GatedSchema.load(connection).fingerprint())) {
             throw new SQLException("its tables do not match this version of Chancery; use an empty"
                     + " database, which is rebuilt from the ledger");
         }
@@ -148,8 +150,8 @@ public final class SchemaInstaller {
 
     /** Deletes all rows in the current transaction. Foreign keys must be suspended. */
     static void deleteAllRows(Connection connection, GatedSchema schema) throws SQLException {
-        List<String> tables =
-                new ArrayList<>(schema.tables().stream().map(TableDefinition::name).toList());
+        List<String> tables = new ArrayList<>(
+                schema.tables().stream().map(TableDefinition::name).toList());
         tables.add("CH_LEAF");
         tables.add("CH_LEAF_CASE");
         try (Statement statement = connection.createStatement()) {

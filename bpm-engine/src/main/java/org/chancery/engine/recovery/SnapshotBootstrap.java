@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.gate.AppliedLeafSet;
+import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.TableDefinition;
-import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerStatus;
-import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.TreeHead;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,7 +61,8 @@ public final class SnapshotBootstrap {
     /** Sizes of peer snapshots whose recorded hash has already been awaited. */
     private final Set<Long> tried = new HashSet<>();
 
-    private SnapshotBootstrap(Ledger ledger, DataSource database, CommitGate gate, Path stateDirectory, long snapshotInterval) {
+    private SnapshotBootstrap(
+            Ledger ledger, DataSource database, CommitGate gate, Path stateDirectory, long snapshotInterval) {
         this.ledger = ledger;
         this.database = database;
         this.gate = gate;
@@ -93,8 +94,10 @@ public final class SnapshotBootstrap {
     private void run() throws SQLException, InterruptedException {
         snapshots.deletePartialFiles();
         long applied = gate.appliedLeaves().watermark();
-        Optional<StateSnapshotTransfer> transfer = ledger.messaging().map(members -> new StateSnapshotTransfer(members, snapshots, ledger.disk()));
-        long ahead = Math.max(ledger.head().size(), transfer.isPresent() ? latestLeaderSnapshot(transfer.get(), applied == 0) : 0);
+        Optional<StateSnapshotTransfer> transfer =
+                ledger.messaging().map(members -> new StateSnapshotTransfer(members, snapshots, ledger.disk()));
+        long ahead = Math.max(
+                ledger.head().size(), transfer.isPresent() ? latestLeaderSnapshot(transfer.get(), applied == 0) : 0);
         if (!isWorthLoading(applied, ahead) || applied > 0 && ledger.head().size() == 0) {
             return;
         }
@@ -133,7 +136,8 @@ public final class SnapshotBootstrap {
         }
     }
 
-    private void restoreFromSnapshots(LedgerStateStore state, Optional<StateSnapshotTransfer> transfer) throws InterruptedException {
+    private void restoreFromSnapshots(LedgerStateStore state, Optional<StateSnapshotTransfer> transfer)
+            throws InterruptedException {
         for (long size : snapshots.sizes()) {
             if (isWorthLoading(state.size(), size)) {
                 Optional<RecordedStateHashFinder.RecordedHash> recorded = awaitRecordedHash(size);
@@ -157,14 +161,16 @@ public final class SnapshotBootstrap {
      */
     private void fetchFromPeers(LedgerStateStore state, StateSnapshotTransfer transfer) throws InterruptedException {
         Map<Long, List<String>> offers = transfer.findOffers();
-        long maxSize = Math.max(leaderSize(), latestLeaderSnapshot(transfer, false)); // the leader's reported head may be a second old
+        long maxSize = Math.max(
+                leaderSize(), latestLeaderSnapshot(transfer, false)); // the leader's reported head may be a second old
         List<SnapshotOffer> unconfirmed = new ArrayList<>();
         for (Map.Entry<Long, List<String>> offered : offers.entrySet()) {
             long size = offered.getKey();
             if (size % snapshotInterval != 0 || size > maxSize || !isWorthLoading(state.size(), size)) {
                 continue; // not a plausible or useful size
             }
-            Optional<RecordedStateHashFinder.RecordedHash> recorded = tried.add(size) ? awaitRecordedHash(size) : new RecordedStateHashFinder(ledger, size).find();
+            Optional<RecordedStateHashFinder.RecordedHash> recorded =
+                    tried.add(size) ? awaitRecordedHash(size) : new RecordedStateHashFinder(ledger, size).find();
             if (recorded.isPresent()) {
                 String recorder = recorded.get().node().replace("engine", "voter");
                 List<String> others = offered.getValue().stream()
@@ -216,14 +222,16 @@ public final class SnapshotBootstrap {
     }
 
     private Optional<RecordedStateHashFinder.RecordedHash> awaitRecordedHash(long size) throws InterruptedException {
-        Optional<RecordedStateHashFinder.RecordedHash> recorded = new RecordedStateHashFinder(ledger, size).await(size + MAX_LAG_INTERVALS * snapshotInterval, ledgerDeadline);
+        Optional<RecordedStateHashFinder.RecordedHash> recorded = new RecordedStateHashFinder(ledger, size)
+                .await(size + MAX_LAG_INTERVALS * snapshotInterval, ledgerDeadline);
         if (recorded.isEmpty()) {
             LOG.info("The ledger has no state hash for {} entries; that snapshot is not used", size);
         }
         return recorded;
     }
 
-    private void installSnapshot(LedgerStateStore state, long size, RecordedStateHashFinder.RecordedHash recorded, String from) {
+    private void installSnapshot(
+            LedgerStateStore state, long size, RecordedStateHashFinder.RecordedHash recorded, String from) {
         try {
             state.installSnapshot(
                     size,
@@ -231,8 +239,13 @@ public final class SnapshotBootstrap {
                     (schema, sink) -> StateSnapshotCodec.read(
                             snapshots.file(size), ledger.leaf(size - 1).id(), schema, ledger.cipher(), sink));
             LOG.info(
-                    "The state after {} entries was loaded from a snapshot of {}; its hash matches the ledger", size, from);
-        } catch (IOException | RuntimeException | LinkageError | OutOfMemoryError e) { // the file is untrusted and may cause any failure
+                    "The state after {} entries was loaded from a snapshot of {}; its hash matches the ledger",
+                    size,
+                    from);
+        } catch (IOException
+                | RuntimeException
+                | LinkageError
+                | OutOfMemoryError e) { // the file is untrusted and may cause any failure
             deleteSnapshot(size);
             if (state.isClosed()) {
                 throw new IllegalStateException("the ledger state file cannot be written", e);
@@ -259,7 +272,8 @@ public final class SnapshotBootstrap {
 
     private void loadDatabase(LedgerStateStore state) throws SQLException {
         try (Connection connection = database.getConnection()) {
-            gate.appliedLeaves().replaceWith(new AppliedLeafSet()); // reset first, so that no leaf is skipped after a failure
+            gate.appliedLeaves()
+                    .replaceWith(new AppliedLeafSet()); // reset first, so that no leaf is skipped after a failure
             try {
                 long rows = new BulkRowLoader(database, connection, gate.schema(), state).load();
                 LOG.info(

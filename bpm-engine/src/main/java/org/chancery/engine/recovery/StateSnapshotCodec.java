@@ -110,7 +110,8 @@ final class StateSnapshotCodec {
      * @param schema this node's schema; earlier versions are also accepted
      * @throws IOException if the file is unreadable or has another schema
      */
-    static void read(Path file, UUID lastRecordId, GatedSchema schema, GroupCipher cipher, RowConsumer consumer) throws IOException {
+    static void read(Path file, UUID lastRecordId, GatedSchema schema, GroupCipher cipher, RowConsumer consumer)
+            throws IOException {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             if (in.readInt() != FORMAT) {
                 throw new IOException("it is not a snapshot, or has an unsupported format");

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.chancery.ledger.ClusterMembership;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.ClusterMessaging;
-import org.chancery.ledger.ClusterMembership;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +58,8 @@ final class StateSnapshotTransfer {
         }
         ByteBuffer arguments = ByteBuffer.wrap(request);
         try {
-            return directory.read(arguments.getLong(), arguments.getLong(), CHUNK_BYTES)
+            return directory
+                    .read(arguments.getLong(), arguments.getLong(), CHUNK_BYTES)
                     .map(chunk -> ByteBuffer.allocate(1 + chunk.length)
                             .put((byte) 1)
                             .put(chunk)

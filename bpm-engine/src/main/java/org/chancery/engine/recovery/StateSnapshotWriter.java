@@ -124,7 +124,11 @@ final class StateSnapshotWriter implements AutoCloseable {
                         recordedHash.node());
             }
             disagreements = new TreeMap<>(
-                    same ? Map.of() : Map.of(recordedHash.node(), new PeerComparison(size, clock.instant(), PeerComparison.UNKNOWN_TABLES)));
+                    same
+                            ? Map.of()
+                            : Map.of(
+                                    recordedHash.node(),
+                                    new PeerComparison(size, clock.instant(), PeerComparison.UNKNOWN_TABLES)));
         });
     }
 

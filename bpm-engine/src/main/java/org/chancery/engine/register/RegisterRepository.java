@@ -103,7 +103,8 @@ public final class RegisterRepository implements RegisterStore {
 
     private static void checkKeyLength(String key) {
         if (key.length() > MAX_KEY_LENGTH) {
-            throw new IllegalArgumentException("a key of " + key.length() + " characters exceeds the maximum of " + MAX_KEY_LENGTH);
+            throw new IllegalArgumentException(
+                    "a key of " + key.length() + " characters exceeds the maximum of " + MAX_KEY_LENGTH);
         }
     }
 

@@ -2,9 +2,9 @@ package org.chancery.engine.release;
 
 import java.sql.Connection;
 import java.util.List;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ReleaseService.BundledService;
 import org.chancery.engine.ReleaseService.State;
-import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.DeploymentHistory;
@@ -13,7 +13,11 @@ import org.chancery.engine.model.DeploymentHistory;
  * Deploys the services bundled with the product. Each content is deployed once per ledger, and never replaces a version
  * that the office has deployed or approved; the new files then wait for an analyst.
  */
-record BundledServiceDeployer(List<ServiceBundle> services, DefaultModelService models, DeploymentHistory history, DeniedDeploymentLog deniedAttempts) {
+record BundledServiceDeployer(
+        List<ServiceBundle> services,
+        DefaultModelService models,
+        DeploymentHistory history,
+        DeniedDeploymentLog deniedAttempts) {
 
     private enum Status {
         KNOWN,
@@ -26,7 +30,8 @@ record BundledServiceDeployer(List<ServiceBundle> services, DefaultModelService 
             switch (deployer.read(repository -> status(repository, service))) {
                 case NEW -> models.deploy(service.name(), service.resources());
                 case HELD_BACK ->
-                    deniedAttempts.recordSkippedBundle(service.name(), files(service).hash());
+                    deniedAttempts.recordSkippedBundle(
+                            service.name(), files(service).hash());
                 case KNOWN -> {}
             }
         }
@@ -47,7 +52,9 @@ record BundledServiceDeployer(List<ServiceBundle> services, DefaultModelService 
         ModelFiles files = files(service);
         boolean customized = history.replacesUserDeployment(connection, files)
                 || DeploymentHistory.processKeys(files).stream()
-                        .anyMatch(key -> !repository.findByServiceAndState(key, State.APPROVED).isEmpty());
+                        .anyMatch(key -> !repository
+                                .findByServiceAndState(key, State.APPROVED)
+                                .isEmpty());
         return customized ? Status.HELD_BACK : Status.NEW;
     }
 

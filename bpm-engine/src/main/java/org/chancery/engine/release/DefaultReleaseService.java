@@ -1,7 +1,7 @@
 package org.chancery.engine.release;
 
-import static org.chancery.engine.release.ReleasePreconditions.requireNone;
 import static org.chancery.engine.release.ReleasePreconditions.blockUnless;
+import static org.chancery.engine.release.ReleasePreconditions.requireNone;
 
 import java.time.Instant;
 import java.util.Comparator;
@@ -13,31 +13,30 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.DraftService.Draft;
-import org.chancery.engine.ModelRevisionRef;
-import org.chancery.engine.ReleaseService;
-import org.chancery.engine.ReleaseService.DeniedAttempt;
-import org.chancery.engine.ReleaseService.Release;
-import org.chancery.engine.ReleaseService.Evidence;
-import org.chancery.engine.ReleaseService.Blocker;
-import org.chancery.engine.ReleaseService.Proof;
-import org.chancery.engine.ReleaseService.BundledService;
-import org.chancery.engine.ReleaseService.Terms;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService.State;
-import org.chancery.engine.LoginService.AuthMethod;
+import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ProcessAdminService;
 import org.chancery.engine.ProcessAdminService.Mapping;
+import org.chancery.engine.ReleaseService;
+import org.chancery.engine.ReleaseService.Blocker;
+import org.chancery.engine.ReleaseService.BundledService;
+import org.chancery.engine.ReleaseService.DeniedAttempt;
+import org.chancery.engine.ReleaseService.Evidence;
+import org.chancery.engine.ReleaseService.Proof;
+import org.chancery.engine.ReleaseService.Release;
+import org.chancery.engine.ReleaseService.Terms;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.StatisticsService.Period;
-import org.chancery.engine.draft.WorkbenchPermissions;
+import org.chancery.engine.admin.TransitionalRule;
 import org.chancery.engine.draft.DraftRepository;
 import org.chancery.engine.draft.DraftRevisionRepository;
+import org.chancery.engine.draft.WorkbenchPermissions;
 import org.chancery.engine.release.ReleaseRepository.StoredRelease;
-import org.chancery.engine.admin.TransitionalRule;
 
 /** Implements the release service. */
 public final class DefaultReleaseService implements ReleaseService {
@@ -53,7 +52,10 @@ public final class DefaultReleaseService implements ReleaseService {
 
     /** @param reasonValidator validates and normalises text for the public ledger */
     public DefaultReleaseService(
-            ScheduledDeployer deployer, ModelCheckService checks, ScenarioService scenarios, UnaryOperator<String> reasonValidator) {
+            ScheduledDeployer deployer,
+            ModelCheckService checks,
+            ScenarioService scenarios,
+            UnaryOperator<String> reasonValidator) {
         this.deployer = deployer;
         this.preconditions = deployer.preconditions();
         this.deniedAttempts = deployer.deniedAttempts();
@@ -68,7 +70,11 @@ public final class DefaultReleaseService implements ReleaseService {
     public String propose(Actor actor, Terms requested, Evidence evidence) {
         WorkbenchPermissions.requireWriteAccess(actor);
         Terms terms = new Terms(
-                reasonValidator.apply(requested.ground()), requested.effective(), requested.rule(), requested.cutOver(), requested.renamed());
+                reasonValidator.apply(requested.ground()),
+                requested.effective(),
+                requested.rule(),
+                requested.cutOver(),
+                requested.renamed());
         ModelFiles files = requireValidFiles(actor, evidence.revision());
         return deployer.execute(actor, tx -> {
             Draft draft = new DraftRepository(tx.connection())
@@ -79,13 +85,19 @@ public final class DefaultReleaseService implements ReleaseService {
             requireNone(preconditions.checkMigrationPolicy(tx.repository(), evidence.revision(), terms, tx.now()));
             tx.repository().insert(tx.recordId(), draft.service(), terms, evidence);
             Optional<ModelFiles> base = draft.base().map(preconditions.models()::files);
-            tx.recordStep(tx.recordId(), draft.service(), State.PROPOSED, "", ReleaseTransitions.proposal(terms, evidence, base, files));
+            tx.recordStep(
+                    tx.recordId(),
+                    draft.service(),
+                    State.PROPOSED,
+                    "",
+                    ReleaseTransitions.proposal(terms, evidence, base, files));
         });
     }
 
     /** Validates the files again, because the leader's rules are the ones that apply at deployment. */
     private ModelFiles requireValidFiles(Actor actor, ModelRevisionRef.DraftRevision revision) {
-        ModelFiles files = read(actor, repository -> new DraftRevisionRepository(repository.connection()).files(revision));
+        ModelFiles files =
+                read(actor, repository -> new DraftRevisionRepository(repository.connection()).files(revision));
         int errors = checks.check(actor, files).errors().size();
         if (errors > 0) {
             throw new EngineException.NotPermitted("enactment.errors", Map.of("count", errors));
@@ -99,7 +111,10 @@ public final class DefaultReleaseService implements ReleaseService {
         requireNone(approvalBlocker(actor, id));
         requireValidFiles(
                 actor,
-                read(actor, repository -> repository.get(id)).release().evidence().revision());
+                read(actor, repository -> repository.get(id))
+                        .release()
+                        .evidence()
+                        .revision());
         deployer.execute(actor, tx -> {
             Release proposed = tx.repository().get(id).release();
             new DraftRepository(tx.connection()).lockOpen(proposed.draft());
@@ -107,7 +122,8 @@ public final class DefaultReleaseService implements ReleaseService {
             Instant due = preconditions.dates().effectiveAt(proposed.terms(), tx.now());
             Optional<Instant> migration = preconditions.dates().migrationAt(proposed.terms(), tx.now());
             tx.repository().setDates(id, due, migration);
-            tx.recordStep(id, proposed.service(), State.APPROVED, "", ReleaseTransitions.approval(proposed, due, migration));
+            tx.recordStep(
+                    id, proposed.service(), State.APPROVED, "", ReleaseTransitions.approval(proposed, due, migration));
             tx.setDraftState(proposed, DraftService.State.ENACTED);
             if (proposed.terms().effective().isEmpty()) {
                 deployer.deploy(tx, proposed, due);
@@ -129,7 +145,8 @@ public final class DefaultReleaseService implements ReleaseService {
             Release proposed = stored.release();
             String editor =
                     new DraftRepository(tx.connection()).get(proposed.draft()).editor();
-            requireNone(blockUnless(List.of(proposed.proposer(), editor).contains(actor.personId()), "enactment.not-yours"));
+            requireNone(blockUnless(
+                    List.of(proposed.proposer(), editor).contains(actor.personId()), "enactment.not-yours"));
             tx.recordStep(proposed, State.WITHDRAWN, "");
         });
     }
@@ -195,7 +212,12 @@ public final class DefaultReleaseService implements ReleaseService {
 
     private static boolean isUnresolved(ReleaseRepository repository, Release failed) {
         return new DraftRepository(repository.connection()).get(failed.draft()).state() == DraftService.State.OPEN
-                && repository.findByDraft(failed.draft()).getLast().release().id().equals(failed.id());
+                && repository
+                        .findByDraft(failed.draft())
+                        .getLast()
+                        .release()
+                        .id()
+                        .equals(failed.id());
     }
 
     @Override
@@ -226,7 +248,8 @@ public final class DefaultReleaseService implements ReleaseService {
         if (at.isAfter(deployer.now())) {
             return Optional.empty();
         }
-        return deployer.read(repository -> periods.findAt(repository, service, at)).map(periods::prove);
+        return deployer.read(repository -> periods.findAt(repository, service, at))
+                .map(periods::prove);
     }
 
     @Override

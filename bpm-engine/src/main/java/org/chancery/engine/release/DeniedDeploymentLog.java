@@ -12,16 +12,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ReleaseService.DeniedAttempt;
-import org.chancery.engine.ReleaseService.EntryPoint;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.ReleaseService.DeniedAttempt;
+import org.chancery.engine.ReleaseService.EntryPoint;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.register.RegisterRepository;
 import org.chancery.engine.shard.PrerequisiteRunner;
 import org.chancery.ledger.Ledger;
@@ -44,7 +44,10 @@ public final class DeniedDeploymentLog {
 
     /** Only authorisation errors count as attempts; invalid files do not. */
     private static final Set<String> AUTHORIZATION_ERRORS = Set.of(
-            "workbench.analysts-only", "model.deploy-not-permitted", "enactment.same-person", ReleaseOnlyDeploymentGuard.ERROR_CODE);
+            "workbench.analysts-only",
+            "model.deploy-not-permitted",
+            "enactment.same-person",
+            ReleaseOnlyDeploymentGuard.ERROR_CODE);
 
     private final TransactionRunner transactions;
     private final Ledger ledger;
@@ -62,18 +65,19 @@ public final class DeniedDeploymentLog {
      * @param entryPoints entry point by name of each monitored method, whose first parameter must be the actor
      */
     public <T> T recordingDenials(Class<T> serviceType, T delegate, Map<String, EntryPoint> entryPoints) {
-        return serviceType.cast(Proxy.newProxyInstance(serviceType.getClassLoader(), new Class<?>[] {serviceType}, (proxy, method, args) -> {
-            try {
-                return method.invoke(delegate, args);
-            } catch (InvocationTargetException e) {
-                if (entryPoints.containsKey(method.getName())
-                        && e.getCause() instanceof NotPermitted rejection
-                        && AUTHORIZATION_ERRORS.contains(rejection.code())) {
-                    recordSeparately((Actor) args[0], entryPoints.get(method.getName()));
-                }
-                throw e.getCause();
-            }
-        }));
+        return serviceType.cast(Proxy.newProxyInstance(
+                serviceType.getClassLoader(), new Class<?>[] {serviceType}, (proxy, method, args) -> {
+                    try {
+                        return method.invoke(delegate, args);
+                    } catch (InvocationTargetException e) {
+                        if (entryPoints.containsKey(method.getName())
+                                && e.getCause() instanceof NotPermitted rejection
+                                && AUTHORIZATION_ERRORS.contains(rejection.code())) {
+                            recordSeparately((Actor) args[0], entryPoints.get(method.getName()));
+                        }
+                        throw e.getCause();
+                    }
+                }));
     }
 
     /** Uses a new record id; under the rejected command's id, that command would count as executed. */
@@ -90,8 +94,9 @@ public final class DeniedDeploymentLog {
             List<DeniedAttempt> recent =
                     query(tx.connection(), "where AT_ > ?", tx.now().minus(WINDOW));
             boolean citizen = actor.roles().stream().allMatch(Actor.Role.APPLICANT::equals);
-            boolean recorded =
-                    recent.stream().anyMatch(attempt -> attempt.entryPoint() == entryPoint && attempt.by().equals(Optional.of(actor.personId())));
+            boolean recorded = recent.stream()
+                    .anyMatch(attempt ->
+                            attempt.entryPoint() == entryPoint && attempt.by().equals(Optional.of(actor.personId())));
             if (!recorded && recent.size() < (citizen ? CITIZEN_THRESHOLD : MAX_PER_WINDOW)) {
                 CaseEventRecorder.annotate(
                         tx.connection(), insert(tx.connection(), tx.recordId(), actor.personId(), entryPoint));

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.ReleaseService;
 import org.chancery.engine.ReleaseService.MigrationPolicy;
 import org.chancery.engine.ReleaseService.Terms;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.InvalidInput.Problem;
 
 /**
  * Converts a release's dates to instants.

@@ -5,13 +5,13 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ProcessAdminService.Request;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.ReleaseService.Release;
+import org.chancery.engine.admin.TransitionalRule;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.admin.TransitionalRule;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.register.RegisterRepository;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardReplica;
@@ -23,14 +23,15 @@ import org.chancery.ledger.Ledger;
  *
  * @param ledger this shard's ledger
  */
-public record ReleaseMigrationTask(ShardContext shard, Ledger ledger, TransactionRunner transactions, InstantSource clock)
-        implements Runnable {
+public record ReleaseMigrationTask(
+        ShardContext shard, Ledger ledger, TransactionRunner transactions, InstantSource clock) implements Runnable {
 
     private static final String SUBMITTED_REGISTER = "chancery.transitional-rules";
 
     @Override
     public void run() {
-        for (String id : main(repository -> ReleaseRepository.findDueMigrations(repository.connection(), clock.instant()))) {
+        for (String id :
+                main(repository -> ReleaseRepository.findDueMigrations(repository.connection(), clock.instant()))) {
             if (transactions
                     .run(connection -> new RegisterRepository(connection).find(SUBMITTED_REGISTER, id))
                     .isEmpty()) {
@@ -65,7 +66,8 @@ public record ReleaseMigrationTask(ShardContext shard, Ledger ledger, Transactio
         shard.withSubmissionsPaused(() -> true); // cases submitted after this point use the new version
         boolean more = true;
         while (more) {
-            more = ActorContext.runAs(approver, () -> transactions.run(connection -> submitNextBatch(connection, rule, release)));
+            more = ActorContext.runAs(
+                    approver, () -> transactions.run(connection -> submitNextBatch(connection, rule, release)));
         }
     }
 

@@ -13,29 +13,30 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.DraftService.Draft;
-import org.chancery.engine.ModelRevisionRef;
-import org.chancery.engine.ReleaseService.Release;
-import org.chancery.engine.ReleaseService.Evidence;
-import org.chancery.engine.ReleaseService.Blocker;
-import org.chancery.engine.ReleaseService.MigrationPolicy;
-import org.chancery.engine.ReleaseService.State;
-import org.chancery.engine.ReleaseService.Terms;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ProcessAdminService.Mapping;
+import org.chancery.engine.ReleaseService.Blocker;
+import org.chancery.engine.ReleaseService.Evidence;
+import org.chancery.engine.ReleaseService.MigrationPolicy;
+import org.chancery.engine.ReleaseService.Release;
+import org.chancery.engine.ReleaseService.State;
+import org.chancery.engine.ReleaseService.Terms;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.admin.TransitionalRule;
 import org.chancery.engine.draft.DraftRepository;
 import org.chancery.engine.draft.DraftRevisionRepository;
-import org.chancery.engine.release.ReleaseRepository.StoredRelease;
 import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.model.ProcessStructure;
 import org.chancery.engine.model.DeploymentHistory;
-import org.chancery.engine.admin.TransitionalRule;
+import org.chancery.engine.model.ProcessStructure;
+import org.chancery.engine.release.ReleaseRepository.StoredRelease;
 import org.chancery.engine.shard.ShardContext;
 
 /** Checks the preconditions for proposing, approving and deploying a release. Must be used in a transaction. */
-record ReleasePreconditions(DefaultModelService models, DeploymentHistory history, ShardContext shard, ReleaseDates dates) {
+record ReleasePreconditions(
+        DefaultModelService models, DeploymentHistory history, ShardContext shard, ReleaseDates dates) {
 
     /** Maximum total length of a mapping's ids. A batch can store twice as much. */
     private static final int MAX_MAPPING_LENGTH = 10_000;
@@ -47,7 +48,8 @@ record ReleasePreconditions(DefaultModelService models, DeploymentHistory histor
     }
 
     List<Blocker> checkProposal(ReleaseRepository repository, Evidence evidence, ScenarioService scenarios) {
-        Draft draft = new DraftRepository(repository.connection()).get(evidence.revision().draft());
+        Draft draft = new DraftRepository(repository.connection())
+                .get(evidence.revision().draft());
         ModelFiles files = new DraftRevisionRepository(repository.connection()).files(evidence.revision());
         List<Blocker> found = new ArrayList<>();
         checkDraft(draft, evidence).ifPresent(found::add);
@@ -61,9 +63,11 @@ record ReleasePreconditions(DefaultModelService models, DeploymentHistory histor
         if (evidence.errors() > 0) {
             found.add(new Blocker("enactment.errors", Map.of("count", evidence.errors())));
         } else {
-            checkFiles(repository.connection(), draft.service(), draft.base(), files).ifPresent(found::add);
+            checkFiles(repository.connection(), draft.service(), draft.base(), files)
+                    .ifPresent(found::add);
         }
-        Set<String> notPassed = new HashSet<>(files.filterBySuffix(ModelFiles.SCENARIO).keySet());
+        Set<String> notPassed =
+                new HashSet<>(files.filterBySuffix(ModelFiles.SCENARIO).keySet());
         notPassed.removeAll(scenarios.sharedFiles(files));
         notPassed.removeIf(file -> evidence.scenarios().getOrDefault(file, false));
         if (!notPassed.isEmpty() && evidence.errors() == 0) {
@@ -123,7 +127,8 @@ record ReleasePreconditions(DefaultModelService models, DeploymentHistory histor
      * Checks the migration policy. Cases move on before a cut-over, so any that cannot be migrated then are listed and
      * skipped.
      */
-    Optional<Blocker> checkMigrationPolicy(ReleaseRepository repository, ModelRevisionRef.DraftRevision revision, Terms terms, Instant now) {
+    Optional<Blocker> checkMigrationPolicy(
+            ReleaseRepository repository, ModelRevisionRef.DraftRevision revision, Terms terms, Instant now) {
         Draft draft = new DraftRepository(repository.connection()).get(revision.draft());
         if (terms.rule() == MigrationPolicy.KEEP) {
             return blockUnless(terms.renamed().isEmpty(), "enactment.mapping-unused");
@@ -135,7 +140,8 @@ record ReleasePreconditions(DefaultModelService models, DeploymentHistory histor
                 .anyMatch(earlier -> earlier.isAfter(now) && !earlier.isBefore(migration));
         return blockUnless(draft.base().isPresent(), "enactment.no-cases")
                 .or(() -> blockUnless(!overtakes, "enactment.cut-over-pending"))
-                .or(() -> blockUnless(terms.renamed().toString().length() < MAX_MAPPING_LENGTH, "enactment.mapping-long"))
+                .or(() ->
+                        blockUnless(terms.renamed().toString().length() < MAX_MAPPING_LENGTH, "enactment.mapping-long"))
                 .or(() -> mappings(repository.connection(), revision, terms.renamed()).stream()
                         .filter(mapping -> terms.rule() == MigrationPolicy.MIGRATE && mapping.cases() > 0)
                         .filter(mapping -> mapping.obstacle().isPresent())
@@ -143,7 +149,8 @@ record ReleasePreconditions(DefaultModelService models, DeploymentHistory histor
                         .map(mapping -> new Blocker("enactment.mapping", Map.of("element", mapping.element()))));
     }
 
-    List<Mapping> mappings(Connection connection, ModelRevisionRef.DraftRevision revision, Map<String, String> renamed) {
+    List<Mapping> mappings(
+            Connection connection, ModelRevisionRef.DraftRevision revision, Map<String, String> renamed) {
         Draft draft = new DraftRepository(connection).get(revision.draft());
         ModelFiles files = new DraftRevisionRepository(connection).files(revision);
         return draft.base()
@@ -156,7 +163,8 @@ record ReleasePreconditions(DefaultModelService models, DeploymentHistory histor
     }
 
     private static ProcessStructure structureOf(ModelFiles files, String service) {
-        return ProcessStructure.of(files, service).orElseThrow(() -> new NotPermitted("enactment.no-process", Map.of()));
+        return ProcessStructure.of(files, service)
+                .orElseThrow(() -> new NotPermitted("enactment.no-process", Map.of()));
     }
 
     private Map<String, Long> activeCasesByElement(Connection main, ModelRevisionRef.DeployedVersion version) {

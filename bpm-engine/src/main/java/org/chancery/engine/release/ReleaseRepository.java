@@ -17,16 +17,16 @@ import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.DraftService.Draft;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.ModelRevisionRef;
-import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.Evidence;
+import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.ReleaseService.Step;
 import org.chancery.engine.ReleaseService.Terms;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.draft.DraftRepository;
+import org.chancery.engine.persistence.Jdbc;
 import org.chancery.ledger.Ledger;
 
 /**

@@ -12,15 +12,15 @@ import java.util.function.Consumer;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.DraftService;
+import org.chancery.engine.RecordId;
 import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.State;
-import org.chancery.engine.RecordId;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.draft.DraftRepository;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Ledger;
 
@@ -32,7 +32,12 @@ import org.chancery.ledger.Ledger;
 record ReleaseTransaction(Connection connection, Ledger ledger, Actor actor, Instant now, String recordId) {
 
     /** @return the record's id */
-    static String run(TransactionRunner transactions, Ledger ledger, InstantSource clock, Actor actor, Consumer<ReleaseTransaction> work) {
+    static String run(
+            TransactionRunner transactions,
+            Ledger ledger,
+            InstantSource clock,
+            Actor actor,
+            Consumer<ReleaseTransaction> work) {
         UUID record = CommandIdContext.next().orElseGet(UUID::randomUUID);
         String id = RecordId.format(record);
         return CommandIdContext.runWith(

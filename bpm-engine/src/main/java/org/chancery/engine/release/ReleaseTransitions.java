@@ -10,14 +10,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.BacktestService;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelDiffService.Severity;
-import org.chancery.engine.ReleaseService.Release;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ReleaseService.Evidence;
+import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.ReleaseService.Step;
 import org.chancery.engine.ReleaseService.Terms;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelFiles;
 import org.chancery.ledger.Ledger;
 
 /** Builds and reads the public content of release records. */
@@ -39,7 +39,8 @@ final class ReleaseTransitions {
         terms.cutOver().ifPresent(day -> members.put("cutOver", day.toString()));
         members.put("renamed", terms.renamed());
         members.put("warnings", evidence.warnings());
-        members.put("changes", Stream.of(Severity.values()).collect(Collectors.toMap(Severity::name, evidence::changes)));
+        members.put(
+                "changes", Stream.of(Severity.values()).collect(Collectors.toMap(Severity::name, evidence::changes)));
         members.put("scenarios", Map.of("passed", evidence.scenarios().size(), "files", scenariosHash(files)));
         evidence.backtest().ifPresent(backtest -> members.put("backtest", backtestStatistics(backtest)));
         return members;
@@ -62,7 +63,8 @@ final class ReleaseTransitions {
     }
 
     static Map<String, Object> approval(Release proposed, Instant due, Optional<Instant> migration) {
-        Map<String, Object> members = new TreeMap<>(activation(proposed.evidence().files(), due));
+        Map<String, Object> members =
+                new TreeMap<>(activation(proposed.evidence().files(), due));
         migration.ifPresent(at -> members.put("migration", at.toString()));
         return members;
     }

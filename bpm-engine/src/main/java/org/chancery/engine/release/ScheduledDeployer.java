@@ -13,18 +13,18 @@ import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.BusinessCalendar;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelRevisionRef;
-import org.chancery.engine.ReleaseService.Release;
-import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.persistence.DeploymentLeafFinder;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.ReleaseService.Release;
+import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.draft.DraftRevisionRepository;
-import org.chancery.engine.release.ReleaseRepository.StoredRelease;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.DeploymentHistory;
+import org.chancery.engine.persistence.DeploymentLeafFinder;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.release.ReleaseRepository.StoredRelease;
 import org.chancery.engine.shard.PrerequisiteRunner;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.ledger.Ledger;
@@ -117,7 +117,9 @@ public final class ScheduledDeployer {
      */
     public boolean isStillActive(Connection connection, ModelRevisionRef.DeployedVersion version) {
         Function<Connection, Boolean> query = main -> ReleaseRepository.isCurrent(main, version, clock.instant());
-        return shard.isMain() ? query.apply(connection) : shard.replicas().main().read(query);
+        return shard.isMain()
+                ? query.apply(connection)
+                : shard.replicas().main().read(query);
     }
 
     private List<String> findDue() {
@@ -140,7 +142,8 @@ public final class ScheduledDeployer {
                 ModelFiles files = files(tx, approved);
                 ReleasePreconditions.requireNone(ReleasePreconditions.blockUnless(
                                 ReleaseTransitions.isApproved(ledger, approved, files, due), "enactment.not-in-ledger")
-                        .or(() -> preconditions.checkFiles(tx.connection(), approved.service(), approved.base(), files)));
+                        .or(() ->
+                                preconditions.checkFiles(tx.connection(), approved.service(), approved.base(), files)));
                 deploy(tx, approved, due);
             });
         } catch (EngineException.NotPermitted | EngineException.ModelRefused | EngineException.Failed rejection) {
@@ -154,13 +157,20 @@ public final class ScheduledDeployer {
 
     void deploy(ReleaseTransaction tx, Release approved, Instant due) {
         ModelFiles files = files(tx, approved);
-        int version = ReleaseOnlyDeploymentGuard.runAsRelease(() -> preconditions.history().deploy(tx.actor(), approved.service(), files));
+        int version = ReleaseOnlyDeploymentGuard.runAsRelease(
+                () -> preconditions.history().deploy(tx.actor(), approved.service(), files));
         tx.repository().setVersion(approved.id(), version);
-        tx.recordStep(approved.id(), approved.service(), State.IN_FORCE, "", ReleaseTransitions.activation(files.hash(), due));
+        tx.recordStep(
+                approved.id(),
+                approved.service(),
+                State.IN_FORCE,
+                "",
+                ReleaseTransitions.activation(files.hash(), due));
     }
 
     private static ModelFiles files(ReleaseTransaction tx, Release release) {
-        return new DraftRevisionRepository(tx.connection()).files(release.evidence().revision());
+        return new DraftRevisionRepository(tx.connection())
+                .files(release.evidence().revision());
     }
 
     /** @return the record id */

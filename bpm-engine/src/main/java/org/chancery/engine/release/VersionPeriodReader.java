@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.chancery.engine.ModelRevisionRef;
-import org.chancery.engine.ReleaseService.PublicRelease;
-import org.chancery.engine.ReleaseService.Release;
-import org.chancery.engine.ReleaseService.Period;
-import org.chancery.engine.ReleaseService.Proof;
-import org.chancery.engine.ReleaseService.State;
-import org.chancery.engine.ReleaseService.Step;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.persistence.DeploymentLeafFinder;
-import org.chancery.engine.release.ReleaseRepository.StoredRelease;
+import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.ReleaseService.Period;
+import org.chancery.engine.ReleaseService.Proof;
+import org.chancery.engine.ReleaseService.PublicRelease;
+import org.chancery.engine.ReleaseService.Release;
+import org.chancery.engine.ReleaseService.State;
+import org.chancery.engine.ReleaseService.Step;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.DeploymentHistory;
+import org.chancery.engine.persistence.DeploymentLeafFinder;
+import org.chancery.engine.release.ReleaseRepository.StoredRelease;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
 
@@ -47,8 +47,10 @@ record VersionPeriodReader(Ledger ledger, DefaultModelService models, Deployment
     }
 
     private List<Match> findAll(ReleaseRepository repository, String service) {
-        Map<String, StoredRelease> releases = new HashMap<>(); // keyed by deployment, because a called process is deployed with its service
-        repository.findByState(State.IN_FORCE)
+        Map<String, StoredRelease> releases =
+                new HashMap<>(); // keyed by deployment, because a called process is deployed with its service
+        repository
+                .findByState(State.IN_FORCE)
                 .forEach(stored -> stored.release()
                         .version()
                         .flatMap(version -> DeploymentHistory.findDeploymentId(repository.connection(), version))
@@ -79,7 +81,8 @@ record VersionPeriodReader(Ledger ledger, DefaultModelService models, Deployment
         ModelRevisionRef.DeployedVersion version = found.period().version();
         SortedMap<String, String> hashes = new TreeMap<>(models.files(version).texts());
         hashes.replaceAll((name, text) -> ModelFiles.hash(text));
-        ModelRevisionRef.DeployedVersion next = new ModelRevisionRef.DeployedVersion(version.service(), version.version() + 1);
+        ModelRevisionRef.DeployedVersion next =
+                new ModelRevisionRef.DeployedVersion(version.service(), version.version() + 1);
         return new Proof(
                 found.period(),
                 hashes,

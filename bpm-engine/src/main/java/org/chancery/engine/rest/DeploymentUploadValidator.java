@@ -51,7 +51,8 @@ final class DeploymentUploadValidator {
         return DOCUMENTED.contains(name) ? !file : file && !ACTIVATION.equals(name);
     }
 
-    private static MultipartFormData read(HttpServletRequest request, byte[] body) throws RestRequestBody.InvalidBodyException {
+    private static MultipartFormData read(HttpServletRequest request, byte[] body)
+            throws RestRequestBody.InvalidBodyException {
         String type = Optional.ofNullable(request.getContentType()).orElse("");
         if (!type.toLowerCase(Locale.ROOT).startsWith("multipart/form-data")) {
             throw RestRequestBody.invalid(415, "rest.not-multipart");

@@ -6,8 +6,8 @@ import jakarta.servlet.ServletContextListener;
 import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.ReleaseService;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ReleaseService;
 import org.glassfish.jersey.jackson.JacksonFeature;
 import org.glassfish.jersey.server.ResourceConfig;
 import org.glassfish.jersey.server.ServerProperties;
@@ -36,7 +36,8 @@ public final class EngineRestComponents {
      */
     public EngineRestComponents(RestShardRegistry shards, CaseService cases, ReleaseService releases) {
         this.shards = shards;
-        this.filter = new RestAccessFilter(shards, new RestCommandHandler(cases, shards), actor -> recordRejectedDeployment(releases, actor));
+        this.filter = new RestAccessFilter(
+                shards, new RestCommandHandler(cases, shards), actor -> recordRejectedDeployment(releases, actor));
     }
 
     private static void recordRejectedDeployment(ReleaseService releases, Actor actor) {

@@ -49,8 +49,8 @@ public final class LongPollingHandler implements FetchAndLockHandler {
         if (millis > MAX_REQUESTED_TIMEOUT_MILLIS) {
             throw new InvalidRequestException(
                     Response.Status.BAD_REQUEST,
-                    "The asynchronous response timeout cannot be set to a value greater than " + MAX_REQUESTED_TIMEOUT_MILLIS
-                            + " milliseconds");
+                    "The asynchronous response timeout cannot be set to a value greater than "
+                            + MAX_REQUESTED_TIMEOUT_MILLIS + " milliseconds");
         }
         boolean waits = millis > 0 && permits.tryAcquire();
         try {

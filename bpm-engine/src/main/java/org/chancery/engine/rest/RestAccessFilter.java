@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.release.ReleaseOnlyDeploymentGuard;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.release.ReleaseOnlyDeploymentGuard;
 import org.operaton.bpm.engine.IdentityService;
 
 /**
@@ -79,8 +79,8 @@ final class RestAccessFilter implements Filter {
         } catch (RestRequestBody.InvalidBodyException e) {
             reject(request, response, e.status(), e.getMessage(), Map.of("max", RestRequestBody.MAX_BYTES));
         } catch (RuntimeException e) {
-            EngineException error =
-                    RestExceptionMapper.findEngineException(e).orElseGet(() -> new EngineException.Failed("REST " + path.get(), e));
+            EngineException error = RestExceptionMapper.findEngineException(e)
+                    .orElseGet(() -> new EngineException.Failed("REST " + path.get(), e));
             RestErrorResponse.of(error, request.getLocale()).write(response);
         }
     }
@@ -88,15 +88,12 @@ final class RestAccessFilter implements Filter {
     /** The engine would also reject it, but only after parsing, where the attempt cannot be recorded. */
     private Optional<String> directDeploymentRejection() {
         return Optional.of(ReleaseOnlyDeploymentGuard.ERROR_CODE)
-                .filter(code -> ReleaseOnlyDeploymentGuard.isInstalledIn(shards.get(ShardRegistry.MAIN).engine()));
+                .filter(code -> ReleaseOnlyDeploymentGuard.isInstalledIn(
+                        shards.get(ShardRegistry.MAIN).engine()));
     }
 
     private void dispatch(
-            Actor actor,
-            RestPath restPath,
-            HttpServletRequest request,
-            HttpServletResponse response,
-            FilterChain chain)
+            Actor actor, RestPath restPath, HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException, RestRequestBody.InvalidBodyException {
         if ("deployment/create".equals(restPath.path())) {
             if (request.getContentLengthLong() < 0 || request.getContentLengthLong() > MAX_DEPLOYMENT_BYTES) {

@@ -178,7 +178,8 @@ public final class RestAccessPolicy {
     }
 
     private static AllowRule allow(String method, String path, Audience audience) {
-        return new AllowRule("GET".equals(method) ? Set.of("GET", "HEAD") : Set.of(method), Pattern.compile(path), audience);
+        return new AllowRule(
+                "GET".equals(method) ? Set.of("GET", "HEAD") : Set.of(method), Pattern.compile(path), audience);
     }
 
     private static DenyRule deny(String path, String reason) {

@@ -55,7 +55,11 @@ public final class RestCommandHandler {
 
     /** @return whether the request was handled and a response written */
     boolean tryHandle(
-            Actor actor, RestPath restPath, HttpServletRequest request, RestRequestBody body, HttpServletResponse response)
+            Actor actor,
+            RestPath restPath,
+            HttpServletRequest request,
+            RestRequestBody body,
+            HttpServletResponse response)
             throws IOException {
         String path = restPath.path();
         RestShard shard = shards.get(restPath.shard());
@@ -103,7 +107,8 @@ public final class RestCommandHandler {
             String ledger = shard.equals(ShardRegistry.MAIN) ? "" : shard + "=";
             cases.auditTrail(actor, number).stream()
                     .findFirst()
-                    .ifPresent(submission -> response.setHeader(RequestTraceContext.LEAF_HEADER, ledger + submission.leaf()));
+                    .ifPresent(submission ->
+                            response.setHeader(RequestTraceContext.LEAF_HEADER, ledger + submission.leaf()));
         }
         HistoryService history = shards.get(shard).engine().getHistoryService();
         HistoricProcessInstance instance = history.createHistoricProcessInstanceQuery()
@@ -128,7 +133,8 @@ public final class RestCommandHandler {
         response.getOutputStream().write(JSON.writeValueAsString(result).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void handleTask(UserTaskService tasks, Actor actor, String taskId, String action, RestRequestBody body) {
+    private static void handleTask(
+            UserTaskService tasks, Actor actor, String taskId, String action, RestRequestBody body) {
         switch (action) {
             case "claim" -> {
                 JsonNode user = body.json().path("userId");

@@ -22,7 +22,8 @@ public final class RestShardRegistry {
      * @param shardOfCase maps a case number to its shard name
      * @param factory may block or throw, like {@link ShardRegistry#engine}
      */
-    public RestShardRegistry(Supplier<List<String>> names, UnaryOperator<String> shardOfCase, Function<String, RestShard> factory) {
+    public RestShardRegistry(
+            Supplier<List<String>> names, UnaryOperator<String> shardOfCase, Function<String, RestShard> factory) {
         this.names = names;
         this.shardOfCase = shardOfCase;
         this.factory = factory;

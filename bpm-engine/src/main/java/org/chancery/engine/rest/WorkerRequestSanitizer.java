@@ -13,10 +13,10 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.task.WorkerPermissions;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
@@ -103,7 +103,9 @@ final class WorkerRequestSanitizer {
     }
 
     private static void requireOwnName(Actor actor, String name) {
-        if (name.startsWith(CityCaseService.TOPIC_PREFIX)) { // otherwise readings could be forged, and accesses would not be recorded
+        if (name.startsWith(
+                CityCaseService
+                        .TOPIC_PREFIX)) { // otherwise readings could be forged, and accesses would not be recorded
             throw new NotPermitted("rest.twin-topic", Map.of());
         }
         if (!TaskAssignment.actsFor(actor, name)) {
@@ -112,10 +114,11 @@ final class WorkerRequestSanitizer {
     }
 
     private void requireAllJurisdictions(Actor actor) {
-        new TransactionRunner((ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration()).run(connection -> {
-            WorkerPermissions.of(actor).requireAllJurisdictions();
-            return actor;
-        });
+        new TransactionRunner((ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration())
+                .run(connection -> {
+                    WorkerPermissions.of(actor).requireAllJurisdictions();
+                    return actor;
+                });
     }
 
     private static void checkTopics(Actor actor, JsonNode topics) {
@@ -165,7 +168,10 @@ final class WorkerRequestSanitizer {
     private void sanitize(ExternalTask task, String action, ObjectNode json) {
         ProcessMetadata process = files.process(task.getProcessDefinitionId());
         Set<String> allowed = process.workerResults().getOrDefault(task.getActivityId(), Set.of());
-        variableNames(json).filter(name -> !allowed.contains(name)).findFirst().ifPresent(WorkerRequestSanitizer::rejectVariable);
+        variableNames(json)
+                .filter(name -> !allowed.contains(name))
+                .findFirst()
+                .ifPresent(WorkerRequestSanitizer::rejectVariable);
         switch (action) {
             case "bpmnError" -> {
                 json.remove("errorMessage");

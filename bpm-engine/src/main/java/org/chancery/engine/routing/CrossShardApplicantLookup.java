@@ -65,7 +65,8 @@ public final class CrossShardApplicantLookup {
 
     private boolean isErasedInAnyShard(String person) {
         return shards.all().stream()
-                .anyMatch(shard -> ShardScopedSubjectKeyStore.of(shard.name(), keys).isErased(person));
+                .anyMatch(shard ->
+                        ShardScopedSubjectKeyStore.of(shard.name(), keys).isErased(person));
     }
 
     private Stream<String> shardsNotErased(String person) {
@@ -76,6 +77,8 @@ public final class CrossShardApplicantLookup {
 
     /** Deterministic, so that a repeated request is recognised. */
     private Optional<String> findFirstCase(String shard, String person) {
-        return shards.replicas().require(shard).read(rows -> new CaseRepository(rows).findOldestWithPersonalData(person));
+        return shards.replicas()
+                .require(shard)
+                .read(rows -> new CaseRepository(rows).findOldestWithPersonalData(person));
     }
 }

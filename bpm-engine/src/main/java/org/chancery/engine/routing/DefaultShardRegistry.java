@@ -17,8 +17,8 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.shard.JurisdictionMap;
@@ -50,7 +50,8 @@ public final class DefaultShardRegistry implements ShardRegistry, AutoCloseable 
             Thread.ofPlatform().daemon().name("shards").factory());
 
     /** @param engineFactory starts a shard's engine on its ledger */
-    public DefaultShardRegistry(Engine main, LocalShardReplicas replicas, BiFunction<String, Ledger, Engine> engineFactory) {
+    public DefaultShardRegistry(
+            Engine main, LocalShardReplicas replicas, BiFunction<String, Ledger, Engine> engineFactory) {
         this.main = main;
         this.replicas = replicas;
         this.engineFactory = engineFactory;
@@ -84,7 +85,8 @@ public final class DefaultShardRegistry implements ShardRegistry, AutoCloseable 
 
     private synchronized void startShard(String name, List<String> jurisdictions) {
         if (!scheduler.isShutdown() && !additional.containsKey(name)) {
-            additional.put(name, new ShardSupervisor(name, jurisdictions, main.ledger().sideLedgers(), engineFactory));
+            additional.put(
+                    name, new ShardSupervisor(name, jurisdictions, main.ledger().sideLedgers(), engineFactory));
         }
     }
 
@@ -160,7 +162,9 @@ public final class DefaultShardRegistry implements ShardRegistry, AutoCloseable 
     }
 
     Stream<Engine> findAllMatching(Predicate<Connection> condition) {
-        return replicas.all().stream().filter(replica -> replica.read(condition::test)).map(replica -> engine(replica.name()));
+        return replicas.all().stream()
+                .filter(replica -> replica.read(condition::test))
+                .map(replica -> engine(replica.name()));
     }
 
     Engine main() {

@@ -9,18 +9,19 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
+import org.chancery.engine.DecisionReevaluation;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.DecisionReevaluation;
-import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.cases.IdempotencyKey;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardReplica;
 import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.Receipt;
 
 /** Routes case commands to their shard and merges queries across shards. */
-public record RoutingCaseService(DefaultShardRegistry shards, CrossShardApplicantLookup applicants) implements CaseService {
+public record RoutingCaseService(DefaultShardRegistry shards, CrossShardApplicantLookup applicants)
+        implements CaseService {
 
     private static final Comparator<Summary> NEWEST_FIRST = Comparator.comparing(Summary::started)
             .thenComparing(Summary::number)
@@ -43,7 +44,8 @@ public record RoutingCaseService(DefaultShardRegistry shards, CrossShardApplican
             if (!rejection.code().equals(ShardContext.WRONG_SHARD)) {
                 throw rejection;
             }
-            return submit.apply(shards.awaitEngine(rejection.details().get("shard").toString()));
+            return submit.apply(
+                    shards.awaitEngine(rejection.details().get("shard").toString()));
         }
     }
 
@@ -67,8 +69,9 @@ public record RoutingCaseService(DefaultShardRegistry shards, CrossShardApplican
         String key = IdempotencyKey.hash(actor, idempotencyKey);
         return shards.isSingleShard()
                 ? Optional.of(shards.main())
-                : shards.findAllMatching(rows ->
-                                new CaseRepository(rows).findByIdempotencyKey(key).isPresent())
+                : shards.findAllMatching(rows -> new CaseRepository(rows)
+                                .findByIdempotencyKey(key)
+                                .isPresent())
                         .reduce((one, other) -> other == owner ? other : one);
     }
 

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
 
 /**
  * Routes the city's own cases to the main shard. Tasks that read the twin may be in any shard and run on its leader.
@@ -23,7 +23,8 @@ public record RoutingCityCaseService(CityCaseService main, DefaultShardRegistry 
         List<Job> jobs = new ArrayList<>();
         for (Engine shard : shards.engines()) {
             EngineAvailability state = shard.availability();
-            if (jobs.size() < limit && (state == EngineAvailability.OPEN || state == EngineAvailability.NO_PERSON_KEYS)) {
+            if (jobs.size() < limit
+                    && (state == EngineAvailability.OPEN || state == EngineAvailability.NO_PERSON_KEYS)) {
                 jobs.addAll(shard.city().cityCases().fetchAndLock(topics, lock, limit - jobs.size()));
             }
         }

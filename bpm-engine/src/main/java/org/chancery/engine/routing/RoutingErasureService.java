@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * Coordinates erasures across shards. Each shard decides for its own cases, so an applicant's erasure is requested, or
  * withdrawn, in every shard with a case of theirs. Data officers confirm each one.
  */
-public record RoutingErasureService(DefaultShardRegistry shards, CrossShardApplicantLookup applicants) implements ErasureService {
+public record RoutingErasureService(DefaultShardRegistry shards, CrossShardApplicantLookup applicants)
+        implements ErasureService {
 
     /** Longer than an election. */
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(10);
@@ -47,7 +48,8 @@ public record RoutingErasureService(DefaultShardRegistry shards, CrossShardAppli
 
     @Override
     public List<AffectedDocument> affectedDocuments(Actor actor, String caseNumber, String personId) {
-        List<AffectedDocument> documents = new ArrayList<>(forCase(caseNumber).affectedDocuments(actor, caseNumber, personId));
+        List<AffectedDocument> documents =
+                new ArrayList<>(forCase(caseNumber).affectedDocuments(actor, caseNumber, personId));
         applicants
                 .casesInOtherShards(caseNumber, personId)
                 .forEach(other -> documents.addAll(forCase(other).affectedDocuments(actor, other, personId)));
@@ -59,7 +61,8 @@ public record RoutingErasureService(DefaultShardRegistry shards, CrossShardAppli
         List<String> others = applicants.casesInOtherShards(caseNumber, personId).stream()
                 .filter(other -> !isRequested(shards.shardOf(other), personId))
                 .toList();
-        UnaryOperator<String> request = number -> forCase(number).request(actor, number, personId, reason, despiteHolds);
+        UnaryOperator<String> request =
+                number -> forCase(number).request(actor, number, personId, reason, despiteHolds);
         String id;
         try {
             id = request.apply(caseNumber);
@@ -139,7 +142,11 @@ public record RoutingErasureService(DefaultShardRegistry shards, CrossShardAppli
     }
 
     private boolean isRequested(String shard, String person) {
-        return shards.replicas().require(shard).read(rows -> new ErasureRepository(rows).findConcerning(person)).stream()
+        return shards
+                .replicas()
+                .require(shard)
+                .read(rows -> new ErasureRepository(rows).findConcerning(person))
+                .stream()
                 .anyMatch(one -> one.person().equals(person) && one.state() != State.DECLINED);
     }
 
@@ -162,7 +169,8 @@ public record RoutingErasureService(DefaultShardRegistry shards, CrossShardAppli
     }
 
     private ErasureService forErasure(String erasureId) {
-        return shards.findMatching(rows -> new ErasureRepository(rows).findById(erasureId).isPresent())
+        return shards.findMatching(
+                        rows -> new ErasureRepository(rows).findById(erasureId).isPresent())
                 .orElse(shards.main())
                 .erasures();
     }

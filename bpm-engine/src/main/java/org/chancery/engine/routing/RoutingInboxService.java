@@ -38,7 +38,8 @@ public record RoutingInboxService(DefaultShardRegistry shards) implements InboxS
         List<List<Integer>> counts =
                 all().map(shard -> shard.counts(actor, filters)).toList();
         return IntStream.range(0, filters.size())
-                .mapToObj(index -> counts.stream().mapToInt(shard -> shard.get(index)).sum())
+                .mapToObj(index ->
+                        counts.stream().mapToInt(shard -> shard.get(index)).sum())
                 .toList();
     }
 
@@ -62,7 +63,8 @@ public record RoutingInboxService(DefaultShardRegistry shards) implements InboxS
 
     @Override
     public FilterOptions filterOptions(Actor actor) {
-        List<FilterOptions> perShard = all().map(shard -> shard.filterOptions(actor)).toList();
+        List<FilterOptions> perShard =
+                all().map(shard -> shard.filterOptions(actor)).toList();
         return new FilterOptions(
                 mergeDistinct(perShard, FilterOptions::steps, step -> step.service() + " " + step.element()),
                 mergeDistinct(perShard, FilterOptions::jurisdictions, Jurisdiction::code).stream()
@@ -72,7 +74,8 @@ public record RoutingInboxService(DefaultShardRegistry shards) implements InboxS
                 perShard.getFirst().departments());
     }
 
-    private static <T> List<T> mergeDistinct(List<FilterOptions> perShard, Function<FilterOptions, List<T>> part, Function<T, String> name) {
+    private static <T> List<T> mergeDistinct(
+            List<FilterOptions> perShard, Function<FilterOptions, List<T>> part, Function<T, String> name) {
         Set<String> seen = new HashSet<>();
         return perShard.stream()
                 .flatMap(choices -> part.apply(choices).stream())

@@ -9,7 +9,8 @@ import org.chancery.engine.LoginService;
  * Routes logins to the main shard, which encrypts them with its keys. A person with cases only in other shards is
  * erased there, so their login data in the main shard is hidden from then on.
  */
-public record RoutingLoginService(DefaultShardRegistry shards, CrossShardApplicantLookup applicants) implements LoginService {
+public record RoutingLoginService(DefaultShardRegistry shards, CrossShardApplicantLookup applicants)
+        implements LoginService {
 
     @Override
     public void record(Report report) {
@@ -32,7 +33,9 @@ public record RoutingLoginService(DefaultShardRegistry shards, CrossShardApplica
     private static NodeEntry withoutNetwork(NodeEntry login) {
         Entry entry = login.entry();
         return new NodeEntry(
-                login.node(), new Entry(entry.at(), entry.method(), entry.outcome(), entry.person(), "", entry.login(), entry.times()));
+                login.node(),
+                new Entry(
+                        entry.at(), entry.method(), entry.outcome(), entry.person(), "", entry.login(), entry.times()));
     }
 
     @Override

@@ -23,8 +23,7 @@ public record RoutingNotificationService(DefaultShardRegistry shards) implements
 
     @Override
     public List<CaseNotification> list(Actor actor, int limit) {
-        return all()
-                .flatMap(shard -> shard.list(actor, limit).stream())
+        return all().flatMap(shard -> shard.list(actor, limit).stream())
                 .sorted(NEWEST_FIRST)
                 .limit(Math.clamp(limit, 1, MAX_RESULTS))
                 .toList();
@@ -47,10 +46,7 @@ public record RoutingNotificationService(DefaultShardRegistry shards) implements
 
     @Override
     public List<Contact> contacts(Actor actor) {
-        return all()
-                .flatMap(shard -> shard.contacts(actor).stream())
-                .distinct()
-                .toList();
+        return all().flatMap(shard -> shard.contacts(actor).stream()).distinct().toList();
     }
 
     @Override
@@ -70,7 +66,8 @@ public record RoutingNotificationService(DefaultShardRegistry shards) implements
         first.confirmContact(actor, channel, code);
         first.contacts(actor).stream()
                 .filter(contact -> contact.channel().equals(channel))
-                .forEach(contact -> applicantShards.stream().skip(1).forEach(shard -> shard.replicateContact(actor, contact)));
+                .forEach(contact ->
+                        applicantShards.stream().skip(1).forEach(shard -> shard.replicateContact(actor, contact)));
     }
 
     /**
@@ -122,7 +119,10 @@ public record RoutingNotificationService(DefaultShardRegistry shards) implements
                     contacts(actor).forEach(contact -> target.replicateContact(actor, contact));
                 }
             } catch (EngineException e) {
-                LOG.warn("Notifications for case {} will be shown but not sent until an address is set: {}", caseNumber, e.code());
+                LOG.warn(
+                        "Notifications for case {} will be shown but not sent until an address is set: {}",
+                        caseNumber,
+                        e.code());
             }
         }
         return caseNumber;

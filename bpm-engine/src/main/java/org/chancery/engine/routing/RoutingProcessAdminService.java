@@ -141,8 +141,8 @@ public record RoutingProcessAdminService(DefaultShardRegistry shards) implements
         if (parts.isEmpty()) {
             serviceOf(shards.main()).submitBatch(actor, batch, dryRun, reason);
         }
-        parts.forEach((shard, items) ->
-                serviceOf(shards.engine(shard)).submitBatch(actor, batch, new DryRun(dryRun.request(), items, 0), reason));
+        parts.forEach((shard, items) -> serviceOf(shards.engine(shard))
+                .submitBatch(actor, batch, new DryRun(dryRun.request(), items, 0), reason));
     }
 
     @Override
@@ -193,7 +193,8 @@ public record RoutingProcessAdminService(DefaultShardRegistry shards) implements
         return found.isEmpty() ? List.of(serviceOf(shards.main())) : found;
     }
 
-    private <T> List<T> merge(Function<ProcessAdminService, Collection<T>> query, Function<T, ?> key, BinaryOperator<T> sum) {
+    private <T> List<T> merge(
+            Function<ProcessAdminService, Collection<T>> query, Function<T, ?> key, BinaryOperator<T> sum) {
         return merge(all().flatMap(shard -> query.apply(shard).stream()), key, sum);
     }
 

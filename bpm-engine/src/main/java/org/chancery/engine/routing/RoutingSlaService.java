@@ -3,8 +3,8 @@ package org.chancery.engine.routing;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.Actor;
-import org.chancery.engine.SlaService;
 import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.SlaService;
 
 /** Routes legal clock commands to their shard and merges deadline lists. */
 public record RoutingSlaService(DefaultShardRegistry shards) implements SlaService {

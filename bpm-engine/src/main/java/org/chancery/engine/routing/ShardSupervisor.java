@@ -38,7 +38,10 @@ final class ShardSupervisor {
     private volatile ShardRegistry.Shard status;
 
     ShardSupervisor(
-            String name, List<String> jurisdictions, SideLedgerService ledgers, BiFunction<String, Ledger, Engine> engineFactory) {
+            String name,
+            List<String> jurisdictions,
+            SideLedgerService ledgers,
+            BiFunction<String, Ledger, Engine> engineFactory) {
         this.name = name;
         this.jurisdictions = jurisdictions;
         this.ledgers = ledgers;
@@ -78,7 +81,8 @@ final class ShardSupervisor {
         while (ledger.isEmpty() && System.nanoTime() < deadline && !awaitEvent(stopping, POLL_INTERVAL)) {
             ledger = ledgers.ledger(name);
         }
-        return ledger.orElseThrow(() -> new LedgerException.Unavailable("This node has not opened the shard's ledger yet", null));
+        return ledger.orElseThrow(
+                () -> new LedgerException.Unavailable("This node has not opened the shard's ledger yet", null));
     }
 
     private static boolean awaitEvent(CompletableFuture<Void> event, Duration timeout) {

@@ -48,8 +48,8 @@ public enum ColumnKind {
             case "timestamp", "timestamp without time zone" -> TIMESTAMP;
             case "bytea", "binary large object", "binary varying" -> BYTES;
             default ->
-                throw new IllegalStateException(
-                        "Column " + table + "." + column + " has type " + typeName + ", which row images do not support");
+                throw new IllegalStateException("Column " + table + "." + column + " has type " + typeName
+                        + ", which row images do not support");
         };
     }
 
@@ -62,9 +62,11 @@ public enum ColumnKind {
             case TEXT -> value instanceof byte[] bytes ? new String(bytes, StandardCharsets.UTF_8) : value.toString();
             case INTEGER -> toLong(value);
             case BOOLEAN -> toBoolean(value);
-            case DOUBLE -> value instanceof Number number ? (Object) number.doubleValue() : Double.valueOf(requireString(value));
+            case DOUBLE ->
+                value instanceof Number number ? (Object) number.doubleValue() : Double.valueOf(requireString(value));
             case TIMESTAMP -> toMicros(value);
-            case BYTES -> value instanceof byte[] bytes ? bytes : requireString(value).getBytes(StandardCharsets.UTF_8);
+            case BYTES ->
+                value instanceof byte[] bytes ? bytes : requireString(value).getBytes(StandardCharsets.UTF_8);
         };
     }
 
@@ -150,6 +152,7 @@ public enum ColumnKind {
         if (value instanceof String text) {
             return text;
         }
-        throw new IllegalArgumentException("unsupported value type: " + value.getClass().getName());
+        throw new IllegalArgumentException(
+                "unsupported value type: " + value.getClass().getName());
     }
 }

@@ -1,6 +1,5 @@
 package org.chancery.engine.rowimage;
 
-import java.util.stream.Collectors;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.chancery.engine.hash.Sha256;
 
@@ -53,7 +53,8 @@ public final class GatedSchema {
         tables.forEach(table -> byName.put(table.name(), table));
         this.tables = List.copyOf(tables);
         fingerprints = fingerprintsByVersion(this.tables);
-        byModule = tables.stream().collect(Collectors.groupingBy(table -> table.id().module()));
+        byModule = tables.stream()
+                .collect(Collectors.groupingBy(table -> table.id().module()));
         byModule.forEach((module, owned) -> moduleFingerprints.put(module, fingerprintsByVersion(owned)));
     }
 
@@ -88,7 +89,8 @@ public final class GatedSchema {
         return loadTables(connection, GatedSchema::isMarkerTable);
     }
 
-    private static List<TableDefinition> loadTables(Connection connection, Predicate<String> filter) throws SQLException {
+    private static List<TableDefinition> loadTables(Connection connection, Predicate<String> filter)
+            throws SQLException {
         Map<String, List<String>> keys = loadPrimaryKeys(connection);
         Map<String, List<TableDefinition.Column>> columns = loadColumns(connection, filter);
         List<TableDefinition> tables = new ArrayList<>();
@@ -97,10 +99,10 @@ public final class GatedSchema {
                 .sorted(Comparator.comparingInt(
                         name -> columns.get(name).getFirst().since()))
                 .forEachOrdered(name -> {
- String module = SchemaModules.ownerOf(name);
- TableId id = new TableId(module, counts.merge(module, 1, Integer::sum) - 1);
- tables.add(toTable(id, name, columns.get(name), keys.get(name)));
-});
+                    String module = SchemaModules.ownerOf(name);
+                    TableId id = new TableId(module, counts.merge(module, 1, Integer::sum) - 1);
+                    tables.add(toTable(id, name, columns.get(name), keys.get(name)));
+                });
         return tables;
     }
 
@@ -125,8 +127,8 @@ public final class GatedSchema {
         return keys;
     }
 
-    private static Map<String, List<TableDefinition.Column>> loadColumns(Connection connection, Predicate<String> filter)
-            throws SQLException {
+    private static Map<String, List<TableDefinition.Column>> loadColumns(
+            Connection connection, Predicate<String> filter) throws SQLException {
         Map<String, List<TableDefinition.Column>> columns = new TreeMap<>();
         try (PreparedStatement query = connection.prepareStatement(COLUMNS);
                 ResultSet rows = query.executeQuery()) {
@@ -142,17 +144,19 @@ public final class GatedSchema {
             }
         }
         columns.values()
-                .forEach(list ->
-                        list.sort(Comparator.comparingInt(TableDefinition.Column::since).thenComparing(TableDefinition.Column::name)));
+                .forEach(list -> list.sort(Comparator.comparingInt(TableDefinition.Column::since)
+                        .thenComparing(TableDefinition.Column::name)));
         return columns;
     }
 
-    private static TableDefinition toTable(TableId id, String name, List<TableDefinition.Column> columns, List<String> key) {
+    private static TableDefinition toTable(
+            TableId id, String name, List<TableDefinition.Column> columns, List<String> key) {
         if (key == null) {
             throw new IllegalStateException("Table " + name + " has no primary key, so its rows cannot be recorded");
         }
         List<String> names = columns.stream().map(TableDefinition.Column::name).toList();
-        return new TableDefinition(id, name, columns, key.stream().map(names::indexOf).toList());
+        return new TableDefinition(
+                id, name, columns, key.stream().map(names::indexOf).toList());
     }
 
     /** Finds a gated table by name, ignoring case. */
@@ -182,7 +186,10 @@ public final class GatedSchema {
 
     /** Returns the fingerprint of one module's tables in the given version. Records carry these. */
     public byte[] moduleFingerprint(String module, int version) {
-        return moduleFingerprints.get(module).get(version - SchemaVersions.FIRST).clone();
+        return moduleFingerprints
+                .get(module)
+                .get(version - SchemaVersions.FIRST)
+                .clone();
     }
 
     /**
@@ -191,9 +198,11 @@ public final class GatedSchema {
      * @throws IllegalArgumentException if the module is missing, or none of its versions has that fingerprint
      */
     public void requireModule(String module, byte[] fingerprint) {
-        if (moduleFingerprints.getOrDefault(module, List.of()).stream().noneMatch(known -> Arrays.equals(known, fingerprint))) {
-            throw new IllegalArgumentException("written under schema " + HexFormat.of().formatHex(fingerprint)
-                    + " of module '" + module + "', which this node does not have");
+        if (moduleFingerprints.getOrDefault(module, List.of()).stream()
+                .noneMatch(known -> Arrays.equals(known, fingerprint))) {
+            throw new IllegalArgumentException(
+                    "written under schema " + HexFormat.of().formatHex(fingerprint) + " of module '" + module
+                            + "', which this node does not have");
         }
     }
 

@@ -70,8 +70,9 @@ public final class RowImageWriter {
         if (image.change() == RowImage.Change.DELETE) {
             return;
         }
-        int[] encoded =
-                IntStream.range(0, image.columns().length).filter(image::isEncoded).toArray();
+        int[] encoded = IntStream.range(0, image.columns().length)
+                .filter(image::isEncoded)
+                .toArray();
         writeVarint(encoded.length);
         for (int i : encoded) {
             out.write(image.columns()[i]);

@@ -25,8 +25,12 @@ public final class SchemaModules {
 
     /** Returns the statements of all modules for one version, core first; empty if no module has that version. */
     public static Optional<List<String>> statements(int version) {
-        List<List<String>> scripts = MODULES.stream().flatMap(module -> readScript(module, version).stream()).toList();
-        return scripts.isEmpty() ? Optional.empty() : Optional.of(scripts.stream().flatMap(List::stream).toList());
+        List<List<String>> scripts = MODULES.stream()
+                .flatMap(module -> readScript(module, version).stream())
+                .toList();
+        return scripts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(scripts.stream().flatMap(List::stream).toList());
     }
 
     /** Returns the module that owns a table, given its name in upper case. */

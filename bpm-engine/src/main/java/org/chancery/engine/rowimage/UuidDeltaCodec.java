@@ -92,7 +92,9 @@ final class UuidDeltaCodec {
     }
 
     private static boolean isTimeBased(UUID id) {
-        return id.version() == 1 && id.variant() == 2 && mostSignificantBits(id.timestamp()) == id.getMostSignificantBits();
+        return id.version() == 1
+                && id.variant() == 2
+                && mostSignificantBits(id.timestamp()) == id.getMostSignificantBits();
     }
 
     /** Returns the upper half of a time-based UUID: low time bits, middle bits, version, high bits. */

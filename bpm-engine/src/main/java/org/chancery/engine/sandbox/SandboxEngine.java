@@ -13,19 +13,19 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.FieldValidator;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.sla.CalendarRecorder;
-import org.chancery.engine.gate.ProcessEngineConfigurer;
-import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.gate.CommitFailpoints;
-import org.chancery.engine.gate.GatedDataSource;
 import org.chancery.engine.gate.AppliedLeafSet;
-import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.gate.GatedDataSource;
 import org.chancery.engine.gate.IsolatedClock;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.gate.ProcessEngineConfigurer;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.recovery.EngineCacheInvalidator;
 import org.chancery.engine.recovery.GenesisInitializer;
 import org.chancery.engine.recovery.NodeDatabase;
 import org.chancery.engine.recovery.SchemaInstaller;
+import org.chancery.engine.sla.CalendarRecorder;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.operaton.bpm.engine.ProcessEngine;
@@ -69,14 +69,16 @@ public final class SandboxEngine implements SandboxPool.PooledEngine {
         serviceLayer = factory.create(config, keys);
         NodeDatabase.Prepared ready = NodeDatabase.prepare(
                 config.database(),
-                opened -> new GenesisInitializer(new SchemaInstaller()).prepare(NAME, opened, ledger, clock, CommitFailpoints.NONE, 0));
+                opened -> new GenesisInitializer(new SchemaInstaller())
+                        .prepare(NAME, opened, ledger, clock, CommitFailpoints.NONE, 0));
         database = ready.database();
         gate = ready.gate();
         try {
             gate.open(SandboxLedger.TERM);
             settings = build();
             currentServices = serviceLayer.open(settings, ledger, this::readPrivatePart);
-            config.businessCalendar().ifPresent(new CalendarRecorder(new TransactionRunner(settings), clock)::recordAll);
+            config.businessCalendar()
+                    .ifPresent(new CalendarRecorder(new TransactionRunner(settings), clock)::recordAll);
             deployAll(others);
             baseline = SandboxSnapshot.capture(database, ledger);
         } catch (RuntimeException | Error e) {
@@ -151,7 +153,8 @@ public final class SandboxEngine implements SandboxPool.PooledEngine {
         keys.clear();
         gate.appliedLeaves().replaceWith(AppliedLeafSet.allBelow(snapshot.leaves()));
         gate.open(SandboxLedger.TERM);
-        currentServices = serviceLayer.open(settings, ledger, this::readPrivatePart); // the previous services have cached removed leaves
+        currentServices = serviceLayer.open(
+                settings, ledger, this::readPrivatePart); // the previous services have cached removed leaves
     }
 
     /** Returns whether the step limit aborted execution since the last reset. */

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.AppendResult;
-import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.Checkpoint;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerStatus;
-import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
 
 /** An in-memory ledger without a Merkle tree, keys or quorum, so it provides no proofs. Not thread-safe. */

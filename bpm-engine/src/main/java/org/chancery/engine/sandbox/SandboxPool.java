@@ -91,7 +91,8 @@ public final class SandboxPool<E extends SandboxPool.PooledEngine> {
 
     /** Runs the work with an acquired permit, and releases it. */
     private <T> Optional<T> executeWithPermit(List<ModelFiles> others, ModelFiles files, Function<E, T> work) {
-        AtomicBoolean awaited = new AtomicBoolean(true); // a separate flag, because FEEL clears the thread's interrupt status
+        AtomicBoolean awaited =
+                new AtomicBoolean(true); // a separate flag, because FEEL clears the thread's interrupt status
         FutureTask<T> task = new FutureTask<>(() -> runWithEngine(others, files, work, awaited::get));
         Thread.ofPlatform().daemon().name("scenario").start(() -> {
             try {
@@ -121,7 +122,8 @@ public final class SandboxPool<E extends SandboxPool.PooledEngine> {
         return new EngineException.Failed("interrupted", e);
     }
 
-    private <T> T runWithEngine(List<ModelFiles> others, ModelFiles files, Function<E, T> work, BooleanSupplier awaited) {
+    private <T> T runWithEngine(
+            List<ModelFiles> others, ModelFiles files, Function<E, T> work, BooleanSupplier awaited) {
         E engine = takeIdle(others, files).orElseGet(() -> factory.apply(others));
         boolean reusable = false;
         try {
@@ -157,7 +159,8 @@ public final class SandboxPool<E extends SandboxPool.PooledEngine> {
 
     private synchronized void closeIdle() {
         while (!idle.isEmpty()
-                && System.nanoTime() - idle.getFirst().since() >= timeouts.idle().toNanos()) {
+                && System.nanoTime() - idle.getFirst().since()
+                        >= timeouts.idle().toNanos()) {
             idle.removeFirst().engine().close();
         }
     }

@@ -19,7 +19,10 @@ public interface SandboxServiceLayer {
     ProcessEnginePlugin plugin();
 
     /** Creates services with empty caches and no threads. */
-    Services open(ProcessEngineConfigurationImpl engine, Ledger ledger, Function<Leaf, Optional<PrivatePart>> privatePartReader);
+    Services open(
+            ProcessEngineConfigurationImpl engine,
+            Ledger ledger,
+            Function<Leaf, Optional<PrivatePart>> privatePartReader);
 
     /** @param backgroundTasks runs the leader's background tasks once */
     record Services(EngineServices services, DefaultModelService models, Runnable backgroundTasks) {}

@@ -15,17 +15,17 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.draft.WorkbenchPermissions;
 import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.sandbox.SandboxServiceLayer;
 import org.chancery.engine.sandbox.SandboxEngine;
 import org.chancery.engine.sandbox.SandboxPool;
+import org.chancery.engine.sandbox.SandboxServiceLayer;
 import org.operaton.bpm.engine.RepositoryService;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 
@@ -42,7 +42,11 @@ public final class DefaultScenarioService implements ScenarioService {
     private final SandboxPool<SandboxEngine> sandboxes;
 
     /** @param repository the live engine's repository, from which the models also come */
-    public DefaultScenarioService(EngineConfig config, RepositoryService repository, DefaultModelService models, SandboxServiceLayer.Factory serviceFactory) {
+    public DefaultScenarioService(
+            EngineConfig config,
+            RepositoryService repository,
+            DefaultModelService models,
+            SandboxServiceLayer.Factory serviceFactory) {
         this.config = config;
         this.repository = repository;
         this.models = models;
@@ -68,7 +72,8 @@ public final class DefaultScenarioService implements ScenarioService {
         SandboxScenarioRun.TestSubject subject = testSubject(files);
         List<ModelFiles> others = otherDeployments(subject);
         SortedMap<String, ScenarioScript> scenarios = new TreeMap<>();
-        files.filterBySuffix(ModelFiles.SCENARIO).forEach((file, text) -> scenarios.put(file, new ScenarioScript(text)));
+        files.filterBySuffix(ModelFiles.SCENARIO)
+                .forEach((file, text) -> scenarios.put(file, new ScenarioScript(text)));
         scenarios
                 .entrySet()
                 .removeIf(
@@ -103,7 +108,8 @@ public final class DefaultScenarioService implements ScenarioService {
                         .filter(failure -> scenario.lines().isEmpty()));
     }
 
-    private Result runScenario(List<ModelFiles> others, SandboxScenarioRun.TestSubject subject, String file, ScenarioScript scenario) {
+    private Result runScenario(
+            List<ModelFiles> others, SandboxScenarioRun.TestSubject subject, String file, ScenarioScript scenario) {
         return inSandbox(others, subject, run -> run.execute(file, scenario), failure -> failed(file, failure));
     }
 
@@ -121,25 +127,31 @@ public final class DefaultScenarioService implements ScenarioService {
         return runInteractive(actor, files, text, Optional.of(action), languageTag);
     }
 
-    private Playback runInteractive(Actor actor, ModelFiles files, String text, Optional<Move> action, String languageTag) {
+    private Playback runInteractive(
+            Actor actor, ModelFiles files, String text, Optional<Move> action, String languageTag) {
         WorkbenchPermissions.requireReadAccess(actor);
         SandboxScenarioRun.TestSubject subject = testSubject(files);
         return inSandbox(
                 otherDeployments(subject),
                 subject,
                 run -> run.scene(text, action, languageTag),
-                failure -> SandboxScenarioRun.failed(text, failure, config.clock().instant()));
+                failure ->
+                        SandboxScenarioRun.failed(text, failure, config.clock().instant()));
     }
 
     private <T> T inSandbox(
-            List<ModelFiles> others, SandboxScenarioRun.TestSubject subject, Function<SandboxScenarioRun, T> work, Function<Failure, T> failed) {
-        return sandboxes.<Supplier<T>>execute(others, subject.files(), engine -> {
+            List<ModelFiles> others,
+            SandboxScenarioRun.TestSubject subject,
+            Function<SandboxScenarioRun, T> work,
+            Function<Failure, T> failed) {
+        return sandboxes
+                .<Supplier<T>>execute(others, subject.files(), engine -> {
                     try {
                         T result = work.apply(new SandboxScenarioRun(engine, subject));
                         return () -> result;
                     } catch (ModelRefused rejected) {
-                        return () -> failed.apply(
-                                ScenarioStepException.causedBy(rejected, "scenario.files-refused").toFailure(0, ""));
+                        return () -> failed.apply(ScenarioStepException.causedBy(rejected, "scenario.files-refused")
+                                .toFailure(0, ""));
                     } catch (InvalidInput invalid) { // rethrow outside the pool, so that the healthy engine is reused
                         return () -> {
                             throw invalid;
@@ -152,7 +164,10 @@ public final class DefaultScenarioService implements ScenarioService {
 
     private SandboxScenarioRun.TestSubject testSubject(ModelFiles files) {
         return new SandboxScenarioRun.TestSubject(
-                files, new ScenarioCoverageAnalyzer(files), ScenarioScript.findSharedDefaults(files.filterBySuffix(ModelFiles.SCENARIO)), config.businessCalendar());
+                files,
+                new ScenarioCoverageAnalyzer(files),
+                ScenarioScript.findSharedDefaults(files.filterBySuffix(ModelFiles.SCENARIO)),
+                config.businessCalendar());
     }
 
     /** Returns the current deployments that the files do not replace. */
@@ -167,7 +182,8 @@ public final class DefaultScenarioService implements ScenarioService {
                 .asc()
                 .list()) {
             byDeployment.putIfAbsent(
-                    process.getDeploymentId(), new ModelRevisionRef.DeployedVersion(process.getKey(), process.getVersion()));
+                    process.getDeploymentId(),
+                    new ModelRevisionRef.DeployedVersion(process.getKey(), process.getVersion()));
             if (subject.coverage().processes().contains(process.getKey())) {
                 replaced.add(process.getDeploymentId());
             }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.chancery.engine.CaseService;
 import org.chancery.engine.BusinessCalendar;
+import org.chancery.engine.CaseService;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.ModelFiles;
@@ -16,9 +16,9 @@ import org.chancery.engine.ModelService;
 import org.chancery.engine.ScenarioService.Coverage;
 import org.chancery.engine.ScenarioService.Failure;
 import org.chancery.engine.ScenarioService.Move;
+import org.chancery.engine.ScenarioService.Playback;
 import org.chancery.engine.ScenarioService.Position;
 import org.chancery.engine.ScenarioService.Result;
-import org.chancery.engine.ScenarioService.Playback;
 import org.chancery.engine.sandbox.SandboxEngine;
 
 /** Runs one scenario in a sandbox engine in which the files are deployed. */
@@ -36,17 +36,23 @@ final class SandboxScenarioRun {
         this.engine = engine;
         this.coverage = subject.coverage();
         this.environment = ScenarioEnvironment.of(engine, subject.calendar());
-        this.interpreter = new ScenarioInterpreter(new ScenarioDriver(environment), defaultService(), subject.defaults());
+        this.interpreter =
+                new ScenarioInterpreter(new ScenarioDriver(environment), defaultService(), subject.defaults());
         this.firstLeaf = engine.ledger().head().size();
     }
 
     /** The inputs shared by all scenarios of a run. */
-    record TestSubject(ModelFiles files, ScenarioCoverageAnalyzer coverage, Optional<ScenarioScript.DefaultApplication> defaults, Optional<BusinessCalendar> calendar) {}
+    record TestSubject(
+            ModelFiles files,
+            ScenarioCoverageAnalyzer coverage,
+            Optional<ScenarioScript.DefaultApplication> defaults,
+            Optional<BusinessCalendar> calendar) {}
 
     /** Returns the first process in the files, preferring one that accepts applications. */
     private String defaultService() {
-        List<String> offered =
-                environment.models().services().stream().map(ModelService.Service::key).toList();
+        List<String> offered = environment.models().services().stream()
+                .map(ModelService.Service::key)
+                .toList();
         return coverage.processes().stream()
                 .min(Comparator.comparing(key -> !offered.contains(key)))
                 .orElse("");
@@ -67,7 +73,9 @@ final class SandboxScenarioRun {
     }
 
     private Failure explain(Failure failure) {
-        return engine.exceededStepLimit() ? new ScenarioStepException("scenario.endless").toFailure(failure.line(), failure.text()) : failure;
+        return engine.exceededStepLimit()
+                ? new ScenarioStepException("scenario.endless").toFailure(failure.line(), failure.text())
+                : failure;
     }
 
     /** @throws InvalidInput if the action's values fail form validation */
@@ -78,12 +86,16 @@ final class SandboxScenarioRun {
         }
         try {
             String terminated = text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
-            return scene(terminated + action.map(new ScenarioRecorder(interpreter, languageTag)::record).orElse(""));
+            return scene(terminated
+                    + action.map(new ScenarioRecorder(interpreter, languageTag)::record)
+                            .orElse(""));
         } catch (InvalidInput invalid) {
             throw invalid;
         } catch (RuntimeException e) {
             return failed(
-                    text, explain(ScenarioStepException.of(e).toFailure(0, "")), environment.clock().instant());
+                    text,
+                    explain(ScenarioStepException.of(e).toFailure(0, "")),
+                    environment.clock().instant());
         }
     }
 

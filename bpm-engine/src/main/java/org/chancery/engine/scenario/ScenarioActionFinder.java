@@ -27,12 +27,19 @@ record ScenarioActionFinder(ScenarioInterpreter interpreter) {
     private static final int MAX_ACTIONS = 50;
 
     List<AvailableAction> findAll() {
-        return interpreter.driver()
+        return interpreter
+                .driver()
                 .findCurrentCase()
                 .map(scenarioCase -> Stream.of(
-                                scenarioCase.tasks().stream().limit(MAX_ACTIONS).flatMap(task -> taskAction(task).stream()),
-                                scenarioCase.externalTasks().stream().limit(MAX_ACTIONS).map(this::workerAction),
-                                scenarioCase.messageSubscriptions().stream().limit(MAX_ACTIONS).map(ScenarioActionFinder::messageAction))
+                                scenarioCase.tasks().stream()
+                                        .limit(MAX_ACTIONS)
+                                        .flatMap(task -> taskAction(task).stream()),
+                                scenarioCase.externalTasks().stream()
+                                        .limit(MAX_ACTIONS)
+                                        .map(this::workerAction),
+                                scenarioCase.messageSubscriptions().stream()
+                                        .limit(MAX_ACTIONS)
+                                        .map(ScenarioActionFinder::messageAction))
                         .flatMap(actions -> actions)
                         .distinct()
                         .toList())
@@ -42,25 +49,29 @@ record ScenarioActionFinder(ScenarioInterpreter interpreter) {
     private AvailableAction applicationAction() {
         String service = interpreter.defaultService();
         String form = interpreter.driver().startForm(service);
-        Map<String, Object> defaults = ScenarioValueCodec.toFormValues(ScenarioDriver.parseFields(form), interpreter.defaultValues());
+        Map<String, Object> defaults =
+                ScenarioValueCodec.toFormValues(ScenarioDriver.parseFields(form), interpreter.defaultValues());
         return new AvailableAction(AvailableAction.Kind.APPLICATION, "", service, service, form, defaults);
     }
 
     /** Returns the action for the first person who may claim the task. */
     private Optional<AvailableAction> taskAction(Task task) {
         ScenarioEnvironment environment = interpreter.driver().environment();
-        String group = TaskAssignment.of(environment.engine().getTaskService().getIdentityLinksForTask(task.getId()), null)
+        String group = TaskAssignment.of(
+                        environment.engine().getTaskService().getIdentityLinksForTask(task.getId()), null)
                 .group();
         Stream<String> persons = group.isEmpty()
                 ? Stream.of(ScenarioActors.APPLICANT.organisation())
                 : IntStream.rangeClosed(1, MAX_GROUP_MEMBERS).mapToObj(n -> n == 1 ? group : group + "#" + n);
-        return persons.filter(actorName -> environment.transactions()
+        return persons.filter(actorName -> environment
+                        .transactions()
                         .run(connection -> UserTaskPermissions.of(task.getId(), ScenarioActors.named(actorName))
                                 .filter(UserTaskPermissions::canClaim)
                                 .isPresent()))
                 .findFirst()
                 .map(actorName -> {
-                    UserTaskService.Detail open = environment.tasks().open(ScenarioActors.named(actorName), task.getId());
+                    UserTaskService.Detail open =
+                            environment.tasks().open(ScenarioActors.named(actorName), task.getId());
                     return new AvailableAction(
                             AvailableAction.Kind.TASK,
                             group.isEmpty() ? "" : actorName,
@@ -73,7 +84,8 @@ record ScenarioActionFinder(ScenarioInterpreter interpreter) {
 
     private AvailableAction workerAction(ExternalTask task) {
         String form = syntheticForm(new TreeSet<>(interpreter.driver().allowedResults(task)));
-        return new AvailableAction(AvailableAction.Kind.WORK, "", task.getActivityId(), task.getActivityId(), form, Map.of());
+        return new AvailableAction(
+                AvailableAction.Kind.WORK, "", task.getActivityId(), task.getActivityId(), form, Map.of());
     }
 
     private static AvailableAction messageAction(EventSubscription subscription) {

@@ -30,18 +30,22 @@ record ScenarioAssertion(Line line, ScenarioCase actual, ScenarioTimeFormat time
             case NEVER -> assertEqual(0, countCompletions(first));
             case ROWS -> assertEqual(sorted(line.words(1)), sorted(matchedRules(first)));
             case STATUS ->
-                assertEqual(line.enumArgument(0, CaseService.Status.class), actual.summary().status());
+                assertEqual(
+                        line.enumArgument(0, CaseService.Status.class),
+                        actual.summary().status());
             case TITLE -> assertEqual(first, actual.summary().title());
             case PROMISED -> assertTime(first, actual.summary().promised());
             case STATUTORY -> assertTime(first, actual.summary().statutory());
             case NO_DEADLINE -> assertTime("", actual.summary().promised());
             case CLOCK -> assertTrue(actual.hasClock(), "scenario.no-clock");
             case FACT -> assertEqual(Optional.of(line.argument(1)), actual.fact(first));
-            case FACT_STARTS -> assertStartsWith(line.argument(1), actual.fact(first).orElse(""));
+            case FACT_STARTS ->
+                assertStartsWith(line.argument(1), actual.fact(first).orElse(""));
             case NO_FACT -> assertEqual(Optional.empty(), actual.fact(first));
             case TOLD -> assertNotified();
             case RATING_STANDS -> assertEqual(Optional.empty(), exclusion());
-            case RATING_EXCLUDED -> assertEqual(Optional.of(line.enumArgument(0, RatingService.Exclusion.class)), exclusion());
+            case RATING_EXCLUDED ->
+                assertEqual(Optional.of(line.enumArgument(0, RatingService.Exclusion.class)), exclusion());
             case RECORDED -> assertRecorded(first, events(line.argument(1)));
             case NOT_RECORDED -> assertTrue(!events(line.argument(1)).contains(first), "scenario.recorded");
             case ENDED -> assertEnded();
@@ -110,7 +114,9 @@ record ScenarioAssertion(Line line, ScenarioCase actual, ScenarioTimeFormat time
         SortedSet<Long> opened = new TreeSet<>();
         SortedSet<Long> done = new TreeSet<>();
         for (String step : steps) {
-            actual.leaves(requireKnownStep(step), "started").stream().findFirst().ifPresent(opened::add);
+            actual.leaves(requireKnownStep(step), "started").stream()
+                    .findFirst()
+                    .ifPresent(opened::add);
             actual.leaves(step, "completed").stream().findFirst().ifPresent(done::add);
         }
         return done.size() == steps.size() && !opened.isEmpty() && opened.last() < done.first();
@@ -126,12 +132,16 @@ record ScenarioAssertion(Line line, ScenarioCase actual, ScenarioTimeFormat time
 
     private void assertNotified() {
         Optional<NotificationService.CaseNotification> newest = actual.latestNotification();
-        assertEqual(Optional.of(line.enumArgument(0, NotificationService.Kind.class)), newest.map(NotificationService.CaseNotification::kind));
+        assertEqual(
+                Optional.of(line.enumArgument(0, NotificationService.Kind.class)),
+                newest.map(NotificationService.CaseNotification::kind));
         assertTime(line.argument(1), newest.flatMap(NotificationService.CaseNotification::due));
     }
 
     private Optional<RatingService.Exclusion> exclusion() {
-        return actual.rating().orElseThrow(() -> new ScenarioStepException("scenario.not-rated")).excluded();
+        return actual.rating()
+                .orElseThrow(() -> new ScenarioStepException("scenario.not-rated"))
+                .excluded();
     }
 
     /** @param step empty for the whole case */

@@ -15,9 +15,9 @@ import org.chancery.engine.CaseService;
 import org.chancery.engine.CaseService.Step;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.RatingService;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.conformance.BpmnConformanceChecker;
+import org.chancery.engine.conformance.LedgerConformance;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.ledger.Ledger;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
@@ -66,7 +66,11 @@ public final class ScenarioCase {
 
     /** Returns the latest notification to the applicant. */
     public Optional<NotificationService.CaseNotification> latestNotification() {
-        return environment.backOffice().notifications().list(ScenarioActors.APPLICANT, NotificationService.MAX_RESULTS).stream()
+        return environment
+                .backOffice()
+                .notifications()
+                .list(ScenarioActors.APPLICANT, NotificationService.MAX_RESULTS)
+                .stream()
                 .filter(notification -> notification.caseNumber().equals(number))
                 .max(Comparator.comparing(NotificationService.CaseNotification::number));
     }
@@ -132,7 +136,8 @@ public final class ScenarioCase {
     }
 
     private String rootId() {
-        return environment.transactions()
+        return environment
+                .transactions()
                 .run(connection -> new CaseRepository(connection).findByNumber(number))
                 .orElseThrow()
                 .rootId();
@@ -147,7 +152,13 @@ public final class ScenarioCase {
     }
 
     private Stream<ProcessDefinition> latestDefinitions() {
-        return environment.engine().getRepositoryService().createProcessDefinitionQuery().latestVersion().list().stream();
+        return environment
+                .engine()
+                .getRepositoryService()
+                .createProcessDefinitionQuery()
+                .latestVersion()
+                .list()
+                .stream();
     }
 
     List<Step> trail() {
@@ -156,7 +167,8 @@ public final class ScenarioCase {
 
     /** Returns the elements entered from this leaf on, in order. */
     List<String> reachedElements(long from) {
-        Set<String> processes = latestDefinitions().map(ProcessDefinition::getKey).collect(Collectors.toSet());
+        Set<String> processes =
+                latestDefinitions().map(ProcessDefinition::getKey).collect(Collectors.toSet());
         return trail().stream()
                 .filter(step ->
                         step.leaf() >= from && Set.of("started", "passed").contains(step.transition()))
@@ -192,7 +204,8 @@ public final class ScenarioCase {
     /** Returns whether the public records show a legal clock for the case. */
     boolean hasClock() {
         Ledger ledger = environment.ledger();
-        BpmnConformanceChecker checker = new BpmnConformanceChecker(environment.models()::findByHash, environment.clock());
+        BpmnConformanceChecker checker =
+                new BpmnConformanceChecker(environment.models()::findByHash, environment.clock());
         for (long leaf = 0; leaf < ledger.head().size(); leaf++) {
             checker.check(leaf, ledger.leaf(leaf).publicPart());
         }

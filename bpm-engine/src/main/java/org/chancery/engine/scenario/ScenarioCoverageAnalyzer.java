@@ -109,7 +109,8 @@ final class ScenarioCoverageAnalyzer {
         for (int i = 0; i < transitions.size(); i++) {
             JsonNode transition = transitions.get(i);
             if (REACHING.contains(transition.path("type").asText())) {
-                String model = transition.path("model").asText(record.path("model").asText());
+                String model =
+                        transition.path("model").asText(record.path("model").asText());
                 keys.add(List.of(model, transition.path("element").asText()));
                 transition.path("flows").forEach(flow -> keys.add(List.of(model, flow.asText())));
             }

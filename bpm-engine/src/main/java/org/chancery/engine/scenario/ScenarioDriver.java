@@ -11,10 +11,10 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CityServices;
-import org.chancery.engine.SlaService;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.RatingService;
+import org.chancery.engine.SlaService;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
@@ -81,8 +81,13 @@ public final class ScenarioDriver {
 
     public void submit(String service, Map<String, Object> values) {
         Map<String, Object> sent = ScenarioValueCodec.toFormValues(parseFields(startForm(service)), values);
-        addCase(environment.cases()
-                .start(ScenarioActors.APPLICANT, service, sent, UUID.randomUUID().toString()));
+        addCase(environment
+                .cases()
+                .start(
+                        ScenarioActors.APPLICANT,
+                        service,
+                        sent,
+                        UUID.randomUUID().toString()));
         jobs.runUntilIdle();
     }
 
@@ -121,7 +126,8 @@ public final class ScenarioDriver {
         tasks.complete(
                 actor,
                 task.id(),
-                ScenarioValueCodec.toFormValues(parseFields(tasks.open(actor, task.id()).form()), values));
+                ScenarioValueCodec.toFormValues(
+                        parseFields(tasks.open(actor, task.id()).form()), values));
         jobs.runUntilIdle();
     }
 
@@ -135,7 +141,10 @@ public final class ScenarioDriver {
                 .ifPresent(name -> {
                     throw new ScenarioStepException("scenario.one-of", "word", name, "words", new TreeSet<>(allowed));
                 });
-        report(task, (externalTasks, worker) -> externalTasks.complete(task.getId(), worker, ScenarioValueCodec.toVariables(values)));
+        report(
+                task,
+                (externalTasks, worker) ->
+                        externalTasks.complete(task.getId(), worker, ScenarioValueCodec.toVariables(values)));
     }
 
     void failExternalTask(String step, String code) {
@@ -176,10 +185,13 @@ public final class ScenarioDriver {
                         "word",
                         message,
                         "words",
-                        subscriptions.stream().map(EventSubscription::getEventName).toList()));
+                        subscriptions.stream()
+                                .map(EventSubscription::getEventName)
+                                .toList()));
         runAs(
                 ScenarioActors.worker(message),
-                () -> environment.engine()
+                () -> environment
+                        .engine()
                         .getRuntimeService()
                         .messageEventReceived(message, execution, ScenarioValueCodec.toVariables(values)));
         jobs.runUntilIdle();
@@ -193,7 +205,10 @@ public final class ScenarioDriver {
 
     /** Rates the current case and selects the follow-up case, if one is started. */
     public void rate(RatingService.Grade grade, String comment, String phone) {
-        environment.backOffice().ratings().rate(ScenarioActors.APPLICANT, currentCase().number(), grade, comment, phone);
+        environment
+                .backOffice()
+                .ratings()
+                .rate(ScenarioActors.APPLICANT, currentCase().number(), grade, comment, phone);
         currentCase().rating().flatMap(RatingService.Rating::followUp).ifPresent(this::addCase);
         jobs.runUntilIdle();
     }
@@ -208,7 +223,8 @@ public final class ScenarioDriver {
     }
 
     private ScenarioStepException notOpen(String step) {
-        return new ScenarioStepException("scenario.not-open", "step", step, "open", currentCase().openSteps());
+        return new ScenarioStepException(
+                "scenario.not-open", "step", step, "open", currentCase().openSteps());
     }
 
     static List<FormField> parseFields(String form) {

@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.RatingService;
 import org.chancery.engine.ScenarioService;
+import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.scenario.ScenarioScript.Line;
 
 /** Executes a scenario line by line, stopping at the first failure. */
@@ -24,7 +24,8 @@ public final class ScenarioInterpreter {
      * @param service the key of the service under test
      * @param defaults the application submitted 'as usual', unless the scenario defines its own
      */
-    public ScenarioInterpreter(ScenarioDriver driver, String service, Optional<ScenarioScript.DefaultApplication> defaults) {
+    public ScenarioInterpreter(
+            ScenarioDriver driver, String service, Optional<ScenarioScript.DefaultApplication> defaults) {
         this.driver = driver;
         this.service = service;
         this.defaults = defaults;
@@ -58,7 +59,9 @@ public final class ScenarioInterpreter {
 
     /** Returns the service to apply for if a line names none. */
     String defaultService() {
-        return defaults.map(ScenarioScript.DefaultApplication::service).filter(key -> !key.isEmpty()).orElse(service);
+        return defaults.map(ScenarioScript.DefaultApplication::service)
+                .filter(key -> !key.isEmpty())
+                .orElse(service);
     }
 
     Map<String, Object> defaultValues() {
@@ -86,15 +89,26 @@ public final class ScenarioInterpreter {
             case WORKS -> driver.completeExternalTask(line.argument(0), values);
             case WORK_FAILS -> driver.failExternalTask(line.argument(0), line.argument(1));
             case MESSAGE -> driver.deliverMessage(line.argument(0), values);
-            case PAUSES -> driver.changeLegalClock((clock, caseNumber) -> clock.pause(supervisor(line), caseNumber, line.enumArgument(1, SlaPolicy.PauseReason.class)));
+            case PAUSES ->
+                driver.changeLegalClock((clock, caseNumber) ->
+                        clock.pause(supervisor(line), caseNumber, line.enumArgument(1, SlaPolicy.PauseReason.class)));
             case RESUMES -> driver.changeLegalClock((clock, caseNumber) -> clock.resume(supervisor(line), caseNumber));
             case EXTENDS -> driver.changeLegalClock((clock, caseNumber) -> clock.extend(supervisor(line), caseNumber));
-            case RATES -> driver.rate(line.enumArgument(0, RatingService.Grade.class), text(line, "comment"), text(line, "phone"));
+            case RATES ->
+                driver.rate(
+                        line.enumArgument(0, RatingService.Grade.class), text(line, "comment"), text(line, "phone"));
             case BACK -> driver.selectCase(number(line));
             case FILING_REFUSED ->
-                assertRejected(line, 0, () -> driver.submit(defaultService(), ScenarioValueCodec.override(defaultValues(), values)));
-            case STEP_REFUSED -> assertRejected(line, 2, () -> driver.complete(line.argument(0), line.argument(1), values));
-            default -> new ScenarioAssertion(line, driver.currentCase(), driver.environment().timeFormat(), lastActionLeaf).check();
+                assertRejected(
+                        line,
+                        0,
+                        () -> driver.submit(defaultService(), ScenarioValueCodec.override(defaultValues(), values)));
+            case STEP_REFUSED ->
+                assertRejected(line, 2, () -> driver.complete(line.argument(0), line.argument(1), values));
+            default ->
+                new ScenarioAssertion(
+                                line, driver.currentCase(), driver.environment().timeFormat(), lastActionLeaf)
+                        .check();
         }
     }
 
@@ -104,7 +118,9 @@ public final class ScenarioInterpreter {
 
     private Map<String, Object> withDefaults(Line line) {
         return ScenarioValueCodec.override(
-                defaults.orElseThrow(() -> new ScenarioStepException("scenario.no-usual")).values(), line.values());
+                defaults.orElseThrow(() -> new ScenarioStepException("scenario.no-usual"))
+                        .values(),
+                line.values());
     }
 
     private static int number(Line line) {
@@ -116,7 +132,8 @@ public final class ScenarioInterpreter {
     }
 
     private static String text(Line line, String key) {
-        return Objects.toString(ScenarioValueCodec.toFormValues(List.of(), line.values()).get(key), "");
+        return Objects.toString(
+                ScenarioValueCodec.toFormValues(List.of(), line.values()).get(key), "");
     }
 
     /** @param field the index of the argument with the field name; the next argument is the error code */

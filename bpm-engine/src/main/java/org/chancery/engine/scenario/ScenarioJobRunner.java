@@ -41,7 +41,8 @@ record ScenarioJobRunner(ScenarioEnvironment environment) {
     }
 
     private Optional<Job> findDueJob() {
-        return findEarliestJob().filter(job -> !dueAt(job).isAfter(environment.clock().instant()));
+        return findEarliestJob()
+                .filter(job -> !dueAt(job).isAfter(environment.clock().instant()));
     }
 
     private Optional<Job> findEarliestJob() {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.ScenarioService.Move;
 import org.chancery.engine.ScenarioService.AvailableAction;
+import org.chancery.engine.ScenarioService.Move;
 import org.chancery.engine.form.FormField;
 
 /**
@@ -39,7 +39,9 @@ record ScenarioRecorder(ScenarioInterpreter interpreter, String language) {
             case Move.Wait(Instant until) ->
                 List.of(format(ScenarioSentence.TIME, timeFormat().format(until)));
             case Move.Perform(AvailableAction offer, Map<String, Object> values) ->
-                Stream.concat(Stream.of(sentence(offer)), valueLines(offer, values).map(INDENT::concat))
+                Stream.concat(
+                                Stream.of(sentence(offer)),
+                                valueLines(offer, values).map(INDENT::concat))
                         .toList();
         };
     }
@@ -47,7 +49,11 @@ record ScenarioRecorder(ScenarioInterpreter interpreter, String language) {
     private String sentence(AvailableAction offer) {
         return switch (offer.kind()) {
             case APPLICATION -> format(ScenarioSentence.FILES, offer.target());
-            case TASK -> format(offer.group().isEmpty() ? ScenarioSentence.ANSWERS : ScenarioSentence.DOES, offer.group(), offer.target());
+            case TASK ->
+                format(
+                        offer.group().isEmpty() ? ScenarioSentence.ANSWERS : ScenarioSentence.DOES,
+                        offer.group(),
+                        offer.target());
             case WORK -> format(ScenarioSentence.WORKS, offer.target());
             case MESSAGE -> format(ScenarioSentence.MESSAGE, offer.target());
         };
@@ -67,10 +73,14 @@ record ScenarioRecorder(ScenarioInterpreter interpreter, String language) {
 
     private List<String> outcomeLines(ScenarioCase scenarioCase) {
         List<String> lines = new ArrayList<>();
-        List<String> reached = scenarioCase.reachedElements(interpreter.lastActionLeaf()).stream().distinct().toList();
+        List<String> reached = scenarioCase.reachedElements(interpreter.lastActionLeaf()).stream()
+                .distinct()
+                .toList();
         lines.add(format(ScenarioSentence.REACHED, String.join(" ", reached)));
-        scenarioCase.matchedRules(interpreter.lastActionLeaf())
-                .forEach((decision, rows) -> lines.add(format(ScenarioSentence.ROWS, decision, String.join(" ", rows))));
+        scenarioCase
+                .matchedRules(interpreter.lastActionLeaf())
+                .forEach(
+                        (decision, rows) -> lines.add(format(ScenarioSentence.ROWS, decision, String.join(" ", rows))));
         return lines;
     }
 
@@ -84,8 +94,8 @@ record ScenarioRecorder(ScenarioInterpreter interpreter, String language) {
                     .map(due -> format(ScenarioSentence.PROMISED, timeFormat().format(due)))
                     .orElseGet(() -> format(ScenarioSentence.NO_DEADLINE)));
             summary.statutory()
-                    .ifPresent(
-                            due -> lines.add(format(ScenarioSentence.STATUTORY, timeFormat().format(due))));
+                    .ifPresent(due -> lines.add(
+                            format(ScenarioSentence.STATUTORY, timeFormat().format(due))));
             lines.add(
                     summary.ended().isPresent()
                             ? format(ScenarioSentence.ENDED)

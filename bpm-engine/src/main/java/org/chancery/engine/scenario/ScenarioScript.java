@@ -22,7 +22,8 @@ public final class ScenarioScript {
     static final int MAX_SENTENCE_LENGTH = 5_000;
 
     /** A sentence with its arguments and values. */
-    record Line(int number, String text, ScenarioSentence sentence, List<String> arguments, Map<String, Object> values) {
+    record Line(
+            int number, String text, ScenarioSentence sentence, List<String> arguments, Map<String, Object> values) {
 
         /** Returns an argument; empty if the wording has none at this index. */
         String argument(int index) {
@@ -39,8 +40,8 @@ public final class ScenarioScript {
             return EnumSet.allOf(type).stream()
                     .filter(constant -> constant.name().equalsIgnoreCase(argument(index)))
                     .findFirst()
-                    .orElseThrow(
-                            () -> new ScenarioStepException("scenario.one-of", "word", argument(index), "words", EnumSet.allOf(type)));
+                    .orElseThrow(() -> new ScenarioStepException(
+                            "scenario.one-of", "word", argument(index), "words", EnumSet.allOf(type)));
         }
     }
 
@@ -62,7 +63,8 @@ public final class ScenarioScript {
                 parseLine(number, line);
             } catch (ScenarioStepException failure) {
                 String shown = line.strip();
-                return Optional.of(failure.toFailure(number, shown.substring(0, Math.min(shown.length(), MAX_SENTENCE_LENGTH))));
+                return Optional.of(
+                        failure.toFailure(number, shown.substring(0, Math.min(shown.length(), MAX_SENTENCE_LENGTH))));
             }
         }
         return Optional.empty();
@@ -89,8 +91,8 @@ public final class ScenarioScript {
                 .flatMap(sentence -> sentence.match(text).stream()
                         .map(arguments -> new Line(number, text, sentence, arguments, new LinkedHashMap<>())))
                 .findFirst()
-                .orElseThrow(
-                        () -> new ScenarioStepException("scenario.not-understood", "like", String.join(" · ", ScenarioSentence.suggestions(text))));
+                .orElseThrow(() -> new ScenarioStepException(
+                        "scenario.not-understood", "like", String.join(" · ", ScenarioSentence.suggestions(text))));
     }
 
     List<Line> lines() {

@@ -115,12 +115,14 @@ enum ScenarioSentence {
 
     /** Formats a line with the first template that takes this many non-empty arguments. */
     String format(String languageTag, String... arguments) {
-        List<String> given = Stream.of(arguments).filter(argument -> !argument.isEmpty()).toList();
+        List<String> given =
+                Stream.of(arguments).filter(argument -> !argument.isEmpty()).toList();
         Iterator<String> next = given.iterator();
         return templates(languageTag).stream()
                 .filter(template -> PLACEHOLDER.matcher(template).results().count() == given.size())
                 .findFirst()
-                .map(template -> PLACEHOLDER.matcher(template).replaceAll(argument -> Matcher.quoteReplacement(next.next())))
+                .map(template ->
+                        PLACEHOLDER.matcher(template).replaceAll(argument -> Matcher.quoteReplacement(next.next())))
                 .orElseThrow();
     }
 

@@ -49,7 +49,8 @@ final class ScenarioStepException extends RuntimeException {
     static String format(Object value) {
         String text = switch (value) {
             case Optional<?> maybe -> maybe.map(ScenarioStepException::format).orElse("");
-            case Collection<?> all -> all.stream().map(ScenarioStepException::format).collect(Collectors.joining(" "));
+            case Collection<?> all ->
+                all.stream().map(ScenarioStepException::format).collect(Collectors.joining(" "));
             default -> value.toString();
         };
         return text.isEmpty() ? "—" : text;

@@ -17,11 +17,13 @@ import org.chancery.engine.BusinessCalendar;
  */
 record ScenarioTimeFormat(ZoneId zone, LocalTime closing) {
 
-    private static final ScenarioTimeFormat WITHOUT_CALENDAR = new ScenarioTimeFormat(ZoneId.of("Asia/Shanghai"), LocalTime.of(18, 0));
+    private static final ScenarioTimeFormat WITHOUT_CALENDAR =
+            new ScenarioTimeFormat(ZoneId.of("Asia/Shanghai"), LocalTime.of(18, 0));
     private static final Pattern FORMAT = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d) (\\d\\d:\\d\\d|close|下班)");
 
     static ScenarioTimeFormat of(Optional<BusinessCalendar> calendar) {
-        return calendar.map(days -> new ScenarioTimeFormat(days.zone(), days.closingTime())).orElse(WITHOUT_CALENDAR);
+        return calendar.map(days -> new ScenarioTimeFormat(days.zone(), days.closingTime()))
+                .orElse(WITHOUT_CALENDAR);
     }
 
     Instant parse(String text) {

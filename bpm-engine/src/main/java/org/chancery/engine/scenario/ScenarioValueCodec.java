@@ -92,7 +92,8 @@ final class ScenarioValueCodec {
     /** Converts values to a form submission. Only booleans need conversion; the engine accepts the rest as text. */
     static Map<String, Object> toFormValues(List<FormField> fields, Map<?, ?> values) {
         Map<String, Object> sent = new LinkedHashMap<>();
-        values.forEach((key, value) -> sent.put(key.toString(), value instanceof JsonLiteral literal ? literal.value() : value));
+        values.forEach((key, value) ->
+                sent.put(key.toString(), value instanceof JsonLiteral literal ? literal.value() : value));
         for (FormField field : fields) {
             Object value = values.get(field.key());
             if (field.kind() == FormField.Kind.BOOLEAN && inferType(value) instanceof Boolean ticked) {

@@ -10,10 +10,10 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.register.RegisterRepository;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.SideLedgerService;
@@ -32,7 +32,8 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
     private final ShardContext shard;
     private final InstantSource clock;
 
-    public DefaultShardCoordinator(TransactionRunner transactions, SideLedgerService ledgers, ShardContext shard, InstantSource clock) {
+    public DefaultShardCoordinator(
+            TransactionRunner transactions, SideLedgerService ledgers, ShardContext shard, InstantSource clock) {
         this.transactions = transactions;
         this.ledgers = ledgers;
         this.shard = shard;
@@ -126,6 +127,7 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
     }
 
     private void recordReservation(Connection connection, Holder holder) {
-        CaseEventRecorder.annotate(connection, new BusinessTransition("reserved", clock.instant()).with("shard", holder.shard()));
+        CaseEventRecorder.annotate(
+                connection, new BusinessTransition("reserved", clock.instant()).with("shard", holder.shard()));
     }
 }

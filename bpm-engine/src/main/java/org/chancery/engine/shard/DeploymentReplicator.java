@@ -9,12 +9,12 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.CaseLeafRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.rowimage.RowImage;
 import org.chancery.ledger.Leaf;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.DeploymentEntity;
@@ -47,7 +47,8 @@ final class DeploymentReplicator {
         ShardReplica main = replicas.main();
         long from = next;
         long applied = Math.max(from, main.appliedWatermark().getAsLong());
-        SortedSet<Long> pending = main.read(rows -> new TreeSet<>(new CaseLeafRepository(rows).findDeploymentsFrom(from)));
+        SortedSet<Long> pending =
+                main.read(rows -> new TreeSet<>(new CaseLeafRepository(rows).findDeploymentsFrom(from)));
         long size = main.ledger().head().size();
         // include leaves that the local main database has not applied
         LongStream.range(applied, size)
@@ -66,9 +67,11 @@ final class DeploymentReplicator {
             boolean first = new RegisterRepository(connection).putIfAbsent(REGISTER, Long.toString(index), "adopted");
             if (first) {
                 Leaf leaf = main.ledger().leaf(index);
-                List<RowImage> rows = main.privatePartReader().apply(leaf).orElseThrow().images();
+                List<RowImage> rows =
+                        main.privatePartReader().apply(leaf).orElseThrow().images();
                 inserted(rows, "ACT_RE_DEPLOYMENT").forEach(deployment -> deploy(deployment, rows));
-                CaseEventRecorder.annotate(connection, main.cite(leaf, new BusinessTransition("adopted", clock.instant())));
+                CaseEventRecorder.annotate(
+                        connection, main.cite(leaf, new BusinessTransition("adopted", clock.instant())));
             }
             return first;
         });

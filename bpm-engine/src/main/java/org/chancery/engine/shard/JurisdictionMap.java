@@ -23,7 +23,9 @@ public record JurisdictionMap(SortedMap<String, List<String>> byShard) {
     /** @param main a connection of the main shard */
     public static JurisdictionMap read(Connection main) {
         SortedMap<String, List<String>> all = new TreeMap<>();
-        new RegisterRepository(main).findAll(REGISTER).forEach((shard, codes) -> all.put(shard, List.of(codes.split(","))));
+        new RegisterRepository(main)
+                .findAll(REGISTER)
+                .forEach((shard, codes) -> all.put(shard, List.of(codes.split(","))));
         return new JurisdictionMap(all);
     }
 

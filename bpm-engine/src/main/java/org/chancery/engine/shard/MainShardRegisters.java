@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RegisterStore;
+import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.register.RegisterRepository;
 
 /**
@@ -63,7 +63,9 @@ final class MainShardRegisters implements RegisterStore {
         return replicas.tryTest(
                 parts[0],
                 connection -> hasEnded(connection, parts[1])
-                        && new RegisterRepository(connection).find(register, key).isEmpty());
+                        && new RegisterRepository(connection)
+                                .find(register, key)
+                                .isEmpty());
     }
 
     private static boolean hasEnded(Connection shard, String submissionKey) {

@@ -54,7 +54,8 @@ final class ReservingRegisters implements RegisterStore {
         for (int nth = 1; ; nth++) {
             String ticket = MainShardRegisters.keyOf(counter, holder.shard(), holder.filing(), nth);
             if (used.putIfAbsent(DefaultShardCoordinator.ALLOCATIONS, ticket, "used")) {
-                return PrerequisiteRunner.call(() -> replicas.main().coordinator().nextNumber(holder, counter, ticket));
+                return PrerequisiteRunner.call(
+                        () -> replicas.main().coordinator().nextNumber(holder, counter, ticket));
             }
         }
     }

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RegisterStore;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.gate.ActiveSchemaVersion;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.rowimage.SchemaVersions;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 

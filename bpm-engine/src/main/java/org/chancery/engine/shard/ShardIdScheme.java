@@ -31,7 +31,9 @@ public final class ShardIdScheme {
     /** Returns the shard name in a case number. The shard may not exist. */
     public static String shardOfCase(String number) {
         String[] parts = number.toLowerCase(Locale.ROOT).split("-");
-        return parts.length == PARTS && parts[PARTS - 1].matches(ShardRegistry.NAME_PATTERN) ? parts[PARTS - 1] : ShardRegistry.MAIN;
+        return parts.length == PARTS && parts[PARTS - 1].matches(ShardRegistry.NAME_PATTERN)
+                ? parts[PARTS - 1]
+                : ShardRegistry.MAIN;
     }
 
     /**

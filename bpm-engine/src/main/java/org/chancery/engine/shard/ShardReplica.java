@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.RecordDigests;
-import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
@@ -65,7 +65,8 @@ public record ShardReplica(
     /** Returns the private values of the transition at this position, by path. */
     public Map<String, Object> withheld(Leaf leaf, int position) {
         return JSON.convertValue(
-                parseJson(privatePartReader.apply(leaf).orElseThrow().withheld()).path(Integer.toString(position)),
+                parseJson(privatePartReader.apply(leaf).orElseThrow().withheld())
+                        .path(Integer.toString(position)),
                 new TypeReference<>() {});
     }
 

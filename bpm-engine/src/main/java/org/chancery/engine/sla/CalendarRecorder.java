@@ -3,9 +3,9 @@ package org.chancery.engine.sla;
 import java.sql.Connection;
 import java.time.InstantSource;
 import org.chancery.engine.BusinessCalendar;
+import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.register.RegisterRepository;
 
 /**
@@ -35,7 +35,8 @@ public record CalendarRecorder(TransactionRunner transactions, InstantSource clo
         if (!registers.putIfAbsent(REGISTER, key, hash)) {
             registers.replace(REGISTER, key, hash);
         }
-        BusinessTransition transition = new BusinessTransition("calendar-set", clock.instant()).with("provisional", excerpt.provisional());
+        BusinessTransition transition =
+                new BusinessTransition("calendar-set", clock.instant()).with("provisional", excerpt.provisional());
         CaseEventRecorder.annotate(connection, SlaEventRecorder.withCalendar(transition, excerpt));
     }
 }

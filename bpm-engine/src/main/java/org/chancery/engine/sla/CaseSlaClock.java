@@ -3,17 +3,15 @@ package org.chancery.engine.sla;
 import java.sql.Connection;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.BusinessCalendar;
+import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaService.Limit;
 import org.chancery.engine.SlaService.Pause;
-import org.chancery.engine.SlaPolicy;
-import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.sla.SlaClockRepository.StoredClock;
-import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
@@ -71,7 +69,7 @@ public final class CaseSlaClock {
 
     /** Closes the clock and any active pause when the case ends. */
     public void close() {
-        if (stored.isEmpty() ) {
+        if (stored.isEmpty()) {
             return;
         }
         markIfLate();
@@ -94,7 +92,9 @@ public final class CaseSlaClock {
     void pause(SlaPolicy.PauseReason reason, BusinessCalendar businessCalendar) {
         SlaClockHistory history = history();
         Pause pause = new Pause(
-                reason, now, businessCalendar.deadline(now, history.policy().grounds().get(reason), List.of()));
+                reason,
+                now,
+                businessCalendar.deadline(now, history.policy().grounds().get(reason), List.of()));
         recorder.recordPause(pause);
         save(history.withPause(pause), businessCalendar);
     }
@@ -146,19 +146,24 @@ public final class CaseSlaClock {
 
     private static Calculation calculate(SlaClockHistory history, BusinessCalendar businessCalendar) {
         Instant statutory = businessCalendar.deadline(history.from(), history.statutory(), history.pauses());
-        Instant promised = businessCalendar.deadline(history.from(), history.policy().promised(), history.pauses());
+        Instant promised =
+                businessCalendar.deadline(history.from(), history.policy().promised(), history.pauses());
         if (promised.isAfter(statutory)) { // possible around holidays if the limits use different kinds of day
             promised = statutory;
         }
         BusinessCalendar.Excerpt excerpt = businessCalendar.excerpt(history.from(), statutory);
-        Instant atRisk =
-                businessCalendar.startOfLastDays(history.from(), promised, history.policy().warning());
+        Instant atRisk = businessCalendar.startOfLastDays(
+                history.from(), promised, history.policy().warning());
         return new Calculation(new SlaDates(promised, statutory, Optional.of(atRisk), excerpt.provisional()), excerpt);
     }
 
     private SlaDates save(SlaClockHistory history, BusinessCalendar businessCalendar) {
         Calculation calculation = calculate(history, businessCalendar);
-        repository.save(number, history, calculation.dates(), stored.flatMap(StoredClock::history).isEmpty());
+        repository.save(
+                number,
+                history,
+                calculation.dates(),
+                stored.flatMap(StoredClock::history).isEmpty());
         recorder.recordDeadlines(calculation.dates(), calculation.excerpt());
         DueDateSynchronizer.synchronize(process(), calculation.dates());
         return calculation.dates();

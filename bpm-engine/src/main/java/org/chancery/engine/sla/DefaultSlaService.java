@@ -10,16 +10,16 @@ import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 import org.chancery.engine.Actor;
 import org.chancery.engine.BusinessCalendar;
-import org.chancery.engine.SlaService;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.SlaPolicy;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.SlaService;
+import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.notification.CaseNotificationListener;
-import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 
 /**
  * Implements the SLA service.
@@ -38,7 +38,8 @@ public record DefaultSlaService(
 
     @Override
     public Optional<SlaStatus> status(Actor actor, String caseNumber) {
-        return transactions.run(connection -> statusReader(connection).read(actor, requireVisible(connection, actor, caseNumber)));
+        return transactions.run(
+                connection -> statusReader(connection).read(actor, requireVisible(connection, actor, caseNumber)));
     }
 
     @Override
@@ -46,13 +47,18 @@ public record DefaultSlaService(
         return transactions
                 .run(connection -> Optional.of(requireVisible(connection, actor, caseNumber))
                         .filter(caseEntity -> caseEntity.endedAt().isEmpty())
-                        .map(caseEntity -> new WaitStateReader(connection, files, queuePosition).read(actor, caseEntity)))
+                        .map(caseEntity ->
+                                new WaitStateReader(connection, files, queuePosition).read(actor, caseEntity)))
                 .map(Supplier::get);
     }
 
     @Override
     public void pause(Actor actor, String caseNumber, SlaPolicy.PauseReason reason) {
-        execute(actor, caseNumber, permissions -> permissions.checkPause(reason), (caseClock, businessCalendar) -> caseClock.pause(reason, businessCalendar));
+        execute(
+                actor,
+                caseNumber,
+                permissions -> permissions.checkPause(reason),
+                (caseClock, businessCalendar) -> caseClock.pause(reason, businessCalendar));
     }
 
     @Override
@@ -90,8 +96,8 @@ public record DefaultSlaService(
         if (!supervisor.hasRole(Actor.Role.SUPERVISOR)) {
             throw new EngineException.NotPermitted("clock.supervisors-only", Map.of());
         }
-        return transactions.run(
-                connection -> new SlaWatchlistQuery(connection, statusReader(connection)).page(supervisor, watchlist, offset, limit));
+        return transactions.run(connection ->
+                new SlaWatchlistQuery(connection, statusReader(connection)).page(supervisor, watchlist, offset, limit));
     }
 
     private SlaStatusReader statusReader(Connection connection) {
@@ -101,7 +107,8 @@ public record DefaultSlaService(
     private CaseEntity requireVisible(Connection connection, Actor actor, String number) {
         CaseRepository cases = new CaseRepository(connection);
         return cases.findByNumber(number)
-                .filter(caseEntity -> rights.visibility(actor, caseEntity, cases).isPresent())
+                .filter(caseEntity ->
+                        rights.visibility(actor, caseEntity, cases).isPresent())
                 .orElseThrow(() -> new EngineException.NotFound("case", number));
     }
 }

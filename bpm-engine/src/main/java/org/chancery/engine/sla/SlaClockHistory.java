@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.SlaService.Limit;
-import org.chancery.engine.SlaService.Pause;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaPolicy.Days;
+import org.chancery.engine.SlaService.Limit;
+import org.chancery.engine.SlaService.Pause;
 
 /**
  * The events of a clock since it started. Together with the calendar, they determine its deadlines.

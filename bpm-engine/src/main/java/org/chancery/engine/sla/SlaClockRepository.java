@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.SlaService.Limit;
-import org.chancery.engine.SlaService.Pause;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.SlaService.Limit;
+import org.chancery.engine.SlaService.Pause;
 import org.chancery.engine.persistence.Jdbc;
 
 /** Accesses {@code CH_CLOCK} and the clock columns of {@code CH_CASE} that lists read. */
@@ -31,7 +31,8 @@ final class SlaClockRepository {
      * @param history empty if the case has only fixed dates
      * @param closedLate when this or an earlier clock of the case was last closed late
      */
-    record StoredClock(SlaDates dates, Optional<SlaClockHistory> history, Optional<Instant> ended, Optional<Instant> closedLate) {}
+    record StoredClock(
+            SlaDates dates, Optional<SlaClockHistory> history, Optional<Instant> ended, Optional<Instant> closedLate) {}
 
     private final Connection connection;
 
@@ -103,7 +104,9 @@ final class SlaClockRepository {
                         Arrays.stream(Limit.values())
                                 .filter(limit -> !history.escalated().containsKey(limit))
                                 .map(dates::of),
-                        history.pauseOpen() ? Stream.of(history.pauses().getLast().until()) : Stream.empty())
+                        history.pauseOpen()
+                                ? Stream.of(history.pauses().getLast().until())
+                                : Stream.empty())
                 .min(Comparator.naturalOrder());
     }
 
@@ -136,7 +139,10 @@ final class SlaClockRepository {
         return new SlaClockHistory(
                 parsePolicy(row.getString("LIMITS_")),
                 Jdbc.instant(row, "FROM_").orElseThrow(),
-                row.getString("PAUSES_").lines().map(SlaClockRepository::parsePause).toList(),
+                row.getString("PAUSES_")
+                        .lines()
+                        .map(SlaClockRepository::parsePause)
+                        .toList(),
                 Jdbc.instant(row, "PAUSED_AT_").isPresent(),
                 row.getInt("EXTENDED_") == 1,
                 Map.copyOf(escalated));

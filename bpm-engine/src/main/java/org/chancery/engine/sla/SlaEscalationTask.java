@@ -2,10 +2,10 @@ package org.chancery.engine.sla;
 
 import java.time.InstantSource;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.notification.CaseNotificationListener;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.notification.CaseNotificationListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +27,8 @@ public record SlaEscalationTask(TransactionRunner transactions, InstantSource cl
     private void catchUp(String number) {
         try {
             transactions.run(connection -> {
-                CaseEntity caseEntity = new CaseRepository(connection).findByNumber(number).orElseThrow();
+                CaseEntity caseEntity =
+                        new CaseRepository(connection).findByNumber(number).orElseThrow();
                 if (new CaseSlaClock(connection, number, caseEntity.rootId(), clock.instant()).catchUp()) {
                     CaseNotificationListener.registerForChange(number, clock);
                 }

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.chancery.engine.BusinessCalendar;
+import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaService.Limit;
 import org.chancery.engine.SlaService.Pause;
-import org.chancery.engine.SlaPolicy;
-import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.persistence.CaseEventRecorder;
 
 /** Records clock events in the ledger, with enough data to recalculate deadlines independently (ADR 0033). */
 record SlaEventRecorder(CaseEventRecorder transitions) {
@@ -32,7 +32,8 @@ record SlaEventRecorder(CaseEventRecorder transitions) {
     }
 
     void recordPause(Pause pause) {
-        transitions.add(pauseTransition("clock-paused", pause).with("from", pause.from().toString()));
+        transitions.add(
+                pauseTransition("clock-paused", pause).with("from", pause.from().toString()));
     }
 
     void recordResume(Pause pause) {
@@ -49,8 +50,10 @@ record SlaEventRecorder(CaseEventRecorder transitions) {
     }
 
     void recordEscalation(Limit limit, Instant due) {
-        transitions.add(
-                transitions.newTransition("clock-escalated").with("limit", limit.name()).with("due", due.toString()));
+        transitions.add(transitions
+                .newTransition("clock-escalated")
+                .with("limit", limit.name())
+                .with("due", due.toString()));
     }
 
     /** Records the deadlines that result from the earlier events, and the calendar used. */

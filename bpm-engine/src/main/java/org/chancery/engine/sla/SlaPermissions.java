@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.SlaService.AllowedActions;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.SlaService.AllowedActions;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.WorkScope;
@@ -28,7 +28,8 @@ import org.chancery.engine.task.ActorAuthority;
  */
 record SlaPermissions(Actor actor, Set<String> groups, String applicant, Optional<StoredClock> stored, Instant now) {
 
-    static SlaPermissions of(Connection connection, Actor actor, CaseEntity caseEntity, Optional<StoredClock> stored, Instant now) {
+    static SlaPermissions of(
+            Connection connection, Actor actor, CaseEntity caseEntity, Optional<StoredClock> stored, Instant now) {
         WorkScope scope = ActorAuthority.of(actor).own();
         Set<String> groups = scope.covers(caseEntity, new CaseRepository(connection)) ? scope.groups() : Set.of();
         return new SlaPermissions(actor, groups, caseEntity.applicant(), stored, now);
@@ -46,7 +47,8 @@ record SlaPermissions(Actor actor, Set<String> groups, String applicant, Optiona
 
     Optional<EngineException> checkPause(SlaPolicy.PauseReason reason) {
         return checkPause()
-                .or(() -> rejectUnless(reason != null && history().policy().grounds().containsKey(reason), "clock.ground"))
+                .or(() -> rejectUnless(
+                        reason != null && history().policy().grounds().containsKey(reason), "clock.ground"))
                 .or(() -> rejectUnless(history().unusedPauseReasons().contains(reason), "clock.ground-used"));
     }
 
@@ -69,7 +71,8 @@ record SlaPermissions(Actor actor, Set<String> groups, String applicant, Optiona
     }
 
     private Optional<EngineException> checkAccess() {
-        if (stored.flatMap(StoredClock::history).isEmpty() || stored.get().ended().isPresent()) {
+        if (stored.flatMap(StoredClock::history).isEmpty()
+                || stored.get().ended().isPresent()) {
             return rejectUnless(false, "clock.none");
         }
         String office = history().policy().office();

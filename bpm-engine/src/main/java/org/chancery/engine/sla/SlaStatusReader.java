@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.BusinessCalendar;
+import org.chancery.engine.SlaPolicy.Days;
 import org.chancery.engine.SlaService.SlaStatus;
 import org.chancery.engine.SlaService.State;
-import org.chancery.engine.SlaPolicy.Days;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.sla.SlaClockRepository.StoredClock;
 
@@ -27,7 +27,8 @@ record SlaStatusReader(Connection connection, Optional<BusinessCalendar> calenda
                     dates.statutory(),
                     at.isAfter(dates.promised()),
                     at.isAfter(dates.statutory()),
-                    history.filter(running -> stored.ended().isEmpty()).flatMap(running -> remainingDays(running, dates)),
+                    history.filter(running -> stored.ended().isEmpty())
+                            .flatMap(running -> remainingDays(running, dates)),
                     history.map(SlaClockHistory::policy),
                     history.map(SlaClockHistory::pauses).orElse(List.of()),
                     history.filter(SlaClockHistory::extended).isPresent(),
@@ -41,7 +42,10 @@ record SlaStatusReader(Connection connection, Optional<BusinessCalendar> calenda
     private State state(StoredClock stored) {
         SlaDates dates = stored.dates();
         if (stored.ended().isPresent()) {
-            return stored.closedLate().isPresent() || dates.isLate(stored.ended().get()) ? State.CLOSED_LATE : State.CLOSED;
+            return stored.closedLate().isPresent()
+                            || dates.isLate(stored.ended().get())
+                    ? State.CLOSED_LATE
+                    : State.CLOSED;
         }
         if (stored.history().filter(history -> history.isPaused(now)).isPresent()) {
             return State.PAUSED;

@@ -12,8 +12,8 @@ import org.chancery.engine.SlaService.Watchlist;
 import org.chancery.engine.SlaService.WatchlistEntry;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.WorkScope;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.WorkScope;
 import org.chancery.engine.task.ActorAuthority;
 
 /** Queries watchlists within a supervisor's own scope. A paused case is not at risk, but a late one stays late. */
@@ -36,8 +36,10 @@ record SlaWatchlistQuery(Connection connection, SlaStatusReader statusReader) {
     }
 
     private WatchlistEntry toEntry(Actor supervisor, Match found) {
-        CaseEntity caseEntity = new CaseRepository(connection).findByNumber(found.number()).orElseThrow();
-        return new WatchlistEntry(caseEntity.summary(), statusReader.read(supervisor, caseEntity).orElseThrow(), found.since());
+        CaseEntity caseEntity =
+                new CaseRepository(connection).findByNumber(found.number()).orElseThrow();
+        return new WatchlistEntry(
+                caseEntity.summary(), statusReader.read(supervisor, caseEntity).orElseThrow(), found.since());
     }
 
     private List<Match> find(Watchlist watchlist, WorkScope scope) {

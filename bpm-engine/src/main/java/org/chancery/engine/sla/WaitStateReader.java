@@ -14,13 +14,14 @@ import java.util.function.ToIntBiFunction;
 import org.chancery.engine.Actor;
 import org.chancery.engine.SlaService.WaitState;
 import org.chancery.engine.SlaService.WaitState.Reason;
+import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.model.DeploymentResourceCache;
 import org.operaton.bpm.engine.impl.persistence.entity.SuspensionState;
 
 /** Determines what a running case is waiting for, from its tokens and the department's queue. */
-record WaitStateReader(Connection connection, DeploymentResourceCache files, ToIntBiFunction<String, String> queuePosition) {
+record WaitStateReader(
+        Connection connection, DeploymentResourceCache files, ToIntBiFunction<String, String> queuePosition) {
 
     /** Only process instance executions store their root id. */
     private static final String OF_CASE = " join ACT_RU_EXECUTION e on e.ID_ = t.EXECUTION_ID_"

@@ -59,13 +59,15 @@ record CaseStatisticsQuery(Connection connection, StatisticsScope scope) {
     List<ClosedCases> countClosed(Period period) {
         List<Object> values = new ArrayList<>(List.of(period.from(), period.until()));
         String sql = CLOSED.formatted(DurationBuckets.bucketOf(MILLIS), MILLIS, scope.caseCondition(values));
-        return StatisticsMerger.mergeClosed(Jdbc.query(connection, sql, CaseStatisticsQuery::mapBucket, values.toArray()).stream());
+        return StatisticsMerger.mergeClosed(
+                Jdbc.query(connection, sql, CaseStatisticsQuery::mapBucket, values.toArray()).stream());
     }
 
     private static ClosedCases mapBucket(ResultSet row) throws SQLException {
         long inTime = row.getLong(2);
         long late = row.getLong(3);
         Bucket bucket = new Bucket((int) row.getDouble(5), row.getLong(4), row.getLong(6));
-        return new ClosedCases(row.getString(1), inTime, late, bucket.count() - inTime - late, new DurationHistogram(List.of(bucket)));
+        return new ClosedCases(
+                row.getString(1), inTime, late, bucket.count() - inTime - late, new DurationHistogram(List.of(bucket)));
     }
 }

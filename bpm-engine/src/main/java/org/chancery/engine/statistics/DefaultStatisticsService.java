@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.StatisticsService;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.TransactionRunner;
 
 /** Computes the statistics of one shard on demand. Nothing is cached, so they always match the rows. */
 public final class DefaultStatisticsService implements StatisticsService {
@@ -29,8 +29,8 @@ public final class DefaultStatisticsService implements StatisticsService {
     @Override
     public List<Step> steps(Actor actor, String process, String sha256, Period ended) {
         StatisticsScope scope = transactions.run(connection -> StatisticsScope.of(actor));
-        List<String> definitions = transactions.run(connection ->
-                Jdbc.query(connection, "select ID_ from ACT_RE_PROCDEF where KEY_ = ?", row -> row.getString(1), process));
+        List<String> definitions = transactions.run(connection -> Jdbc.query(
+                connection, "select ID_ from ACT_RE_PROCDEF where KEY_ = ?", row -> row.getString(1), process));
         return StatisticsMerger.mergeSteps(definitions.stream()
                 .filter(definition -> models.files().modelHash(definition).equals(sha256))
                 .flatMap(definition -> steps(scope, process, definition, ended)));
@@ -42,18 +42,20 @@ public final class DefaultStatisticsService implements StatisticsService {
         List<ModelStep> steps = ModelStep.of(models.diagram(definition), process).stream()
                 .filter(step -> scope.includesStep(groups.getOrDefault(step.id(), Set.of())))
                 .toList();
-        StepStatisticsQuery counts =
-                transactions.run(connection -> new StepStatisticsQuery(connection, definition, steps, scope, clock.instant()));
+        StepStatisticsQuery counts = transactions.run(
+                connection -> new StepStatisticsQuery(connection, definition, steps, scope, clock.instant()));
         return steps.stream().map(step -> transactions.run(connection -> counts.count(connection, step, ended)));
     }
 
     @Override
     public List<OpenCases> openCases(Actor actor) {
-        return transactions.run(connection -> new CaseStatisticsQuery(connection, StatisticsScope.of(actor)).countOpen(clock.instant()));
+        return transactions.run(connection ->
+                new CaseStatisticsQuery(connection, StatisticsScope.of(actor)).countOpen(clock.instant()));
     }
 
     @Override
     public List<ClosedCases> closedCases(Actor actor, Period period) {
-        return transactions.run(connection -> new CaseStatisticsQuery(connection, StatisticsScope.of(actor)).countClosed(period));
+        return transactions.run(
+                connection -> new CaseStatisticsQuery(connection, StatisticsScope.of(actor)).countClosed(period));
     }
 }

@@ -25,8 +25,9 @@ public final class StatisticsMerger {
 
     /** Returns one entry per service, ordered by key. */
     public static List<OpenCases> mergeOpen(Stream<OpenCases> parts) {
-        return List.copyOf(parts.collect(Collectors.toMap(OpenCases::service, Function.identity(), OpenCases::plus, TreeMap::new))
-                .values());
+        return List.copyOf(
+                parts.collect(Collectors.toMap(OpenCases::service, Function.identity(), OpenCases::plus, TreeMap::new))
+                        .values());
     }
 
     /** Returns one entry per service, ordered by key. */

@@ -61,7 +61,8 @@ public record StatisticsScope(Optional<WorkScope> workScope) {
      * @param values receives its parameters
      */
     String activityCondition(String root, List<Object> values) {
-        return workScope.filter(own -> !own.jurisdictions().isEmpty())
+        return workScope
+                .filter(own -> !own.jurisdictions().isEmpty())
                 .map(own -> " and exists (select 1 from CH_CASE c where c.ROOT_ID_ = " + root + " and "
                         + own.covers("c", values) + ")")
                 .orElse("");

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.chancery.engine.DurationHistogram;
 import org.chancery.engine.DurationHistogram.Bucket;
-import org.chancery.engine.StatisticsService.Period;
 import org.chancery.engine.StatisticsService.CurrentLoad;
+import org.chancery.engine.StatisticsService.Period;
 import org.chancery.engine.StatisticsService.Step;
-import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.persistence.Jdbc;
 import org.operaton.bpm.engine.impl.pvm.runtime.ActivityInstanceState;
 
 /**
@@ -37,7 +37,8 @@ final class StepStatisticsQuery {
     private final Map<String, Long> incidents;
 
     /** Loads the current token, overdue and incident counts. */
-    StepStatisticsQuery(Connection connection, String definition, List<ModelStep> steps, StatisticsScope scope, Instant now) {
+    StepStatisticsQuery(
+            Connection connection, String definition, List<ModelStep> steps, StatisticsScope scope, Instant now) {
         this.definition = definition;
         this.scope = scope;
         // Use the runtime table: history lacks tokens whose job is waiting or failing before the step.
@@ -70,7 +71,8 @@ final class StepStatisticsQuery {
         String sql = "select %1$s, count(*) from %2$s and %1$s is not null%3$s group by %1$s"
                 .formatted(element, from, scope.activityCondition(ROOT, values));
         // count a multi-instance body under its activity
-        return Jdbc.query(connection, sql, row -> Map.entry(row.getString(1), row.getLong(2)), values.toArray()).stream()
+        return Jdbc.query(connection, sql, row -> Map.entry(row.getString(1), row.getLong(2)), values.toArray())
+                .stream()
                 .collect(Collectors.toMap(
                         one -> one.getKey().replace("#multiInstanceBody", ""), Map.Entry::getValue, Long::sum));
     }

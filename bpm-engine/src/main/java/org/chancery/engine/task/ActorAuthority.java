@@ -10,15 +10,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.engine.OrganisationService.SubstitutionTerms;
 import org.chancery.engine.OrganisationService.Member;
 import org.chancery.engine.OrganisationService.Substitution;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.WorkScope;
+import org.chancery.engine.OrganisationService.SubstitutionTerms;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.organisation.SubstitutionRepository;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.WorkScope;
 
 /**
  * The work scopes in which an actor may work at a given time. A task that a substitute claims is assigned to the absent
@@ -54,10 +54,12 @@ public record ActorAuthority(Actor actor, WorkScope own, List<WorkScope> substit
     /** Returns the current authority, cached for this thread's transaction. */
     public static ActorAuthority of(Actor actor) {
         TaskAuthorizationSession session = TaskAuthorizationSession.current();
-        return session.authorities.computeIfAbsent(actor, user -> of(TaskAuthorizationSession.connection(), user, session.now()));
+        return session.authorities.computeIfAbsent(
+                actor, user -> of(TaskAuthorizationSession.connection(), user, session.now()));
     }
 
-    private static Optional<WorkScope> substituteWorkScope(StaffRepository staff, SubstitutionTerms cover, Actor substitute) {
+    private static Optional<WorkScope> substituteWorkScope(
+            StaffRepository staff, SubstitutionTerms cover, Actor substitute) {
         return staff.find(cover.absent())
                 .filter(absent -> absent.account().organisation().equals(substitute.organisation()))
                 .map(absent -> workScopeOf(absent, cover.services()));
@@ -85,7 +87,8 @@ public record ActorAuthority(Actor actor, WorkScope own, List<WorkScope> substit
      *
      * @param covers whether a work scope's services and jurisdictions include the case
      */
-    public List<WorkScope> workScopesFor(TaskAssignment assignment, Optional<String> applicant, Predicate<WorkScope> covers) {
+    public List<WorkScope> workScopesFor(
+            TaskAssignment assignment, Optional<String> applicant, Predicate<WorkScope> covers) {
         if (assignment.groups().isEmpty()) {
             return assignment.isCandidate(actor, applicant) ? List.of(own) : List.of();
         }
@@ -94,7 +97,8 @@ public record ActorAuthority(Actor actor, WorkScope own, List<WorkScope> substit
         }
         return workScopes().stream()
                 .filter(workScope -> qualifies(workScope, assignment, applicant, covers))
-                .sorted(Comparator.comparing(workScope -> !assignment.assignee().equals(Optional.of(workScope.personId()))))
+                .sorted(Comparator.comparing(
+                        workScope -> !assignment.assignee().equals(Optional.of(workScope.personId()))))
                 .toList();
     }
 
@@ -102,7 +106,8 @@ public record ActorAuthority(Actor actor, WorkScope own, List<WorkScope> substit
         return qualifies(workScope, assignment, file.map(CaseEntity::applicant), any -> covers(any, file));
     }
 
-    private static boolean qualifies(WorkScope workScope, TaskAssignment assignment, Optional<String> applicant, Predicate<WorkScope> covers) {
+    private static boolean qualifies(
+            WorkScope workScope, TaskAssignment assignment, Optional<String> applicant, Predicate<WorkScope> covers) {
         return !Collections.disjoint(workScope.groups(), assignment.groups())
                 && !applicant.equals(Optional.of(workScope.personId()))
                 && covers.test(workScope);

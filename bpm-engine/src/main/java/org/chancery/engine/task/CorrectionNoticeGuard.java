@@ -58,7 +58,8 @@ final class CorrectionNoticeGuard implements ExecutionListener {
         return Jdbc.query(
                 TaskAuthorizationSession.connection(),
                 "select ROUND_, ANSWERED_AT_ from CH_DEFECTS_NOTICE where CASE_ = ?",
-                row -> new Round(row.getInt(1), Jdbc.instant(row, "ANSWERED_AT_").isPresent()),
+                row -> new Round(
+                        row.getInt(1), Jdbc.instant(row, "ANSWERED_AT_").isPresent()),
                 caseKey);
     }
 }

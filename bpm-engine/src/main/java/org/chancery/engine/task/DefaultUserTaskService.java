@@ -17,21 +17,21 @@ import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.UserTaskService;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseKeyProvider;
-import org.chancery.engine.persistence.CaseSubjectIds;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.PersonalFieldRepository;
-import org.chancery.engine.persistence.SubmittedPersonalData;
-import org.chancery.engine.persistence.WorkScope;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.CaseSubjectIds;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.persistence.SubmittedPersonalData;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.persistence.WorkScope;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.history.HistoricTaskInstance;
@@ -52,7 +52,11 @@ public final class DefaultUserTaskService implements UserTaskService {
     private final UserTaskQuery taskQuery;
 
     public DefaultUserTaskService(
-            TransactionRunner transactions, ProcessEngine engine, DefaultModelService models, SubjectKeyStore keys, FormInputValidator input) {
+            TransactionRunner transactions,
+            ProcessEngine engine,
+            DefaultModelService models,
+            SubjectKeyStore keys,
+            FormInputValidator input) {
         this.transactions = transactions;
         this.engine = engine;
         this.models = models;
@@ -107,7 +111,8 @@ public final class DefaultUserTaskService implements UserTaskService {
 
     /** Returns only the case values that the form shows. */
     private Map<String, Object> formValues(Connection connection, TaskEntity task, FormSchema form, CaseEntity file) {
-        Map<String, PersonalFieldRepository.Decrypted> personal = new PersonalFieldRepository(connection, keys).findByCase(file.number());
+        Map<String, PersonalFieldRepository.Decrypted> personal =
+                new PersonalFieldRepository(connection, keys).findByCase(file.number());
         Map<String, Object> values = new HashMap<>();
         for (FormField field : form.fields()) {
             // Never fill a public field with personal data: submitting the form would store it in plaintext.
@@ -181,7 +186,8 @@ public final class DefaultUserTaskService implements UserTaskService {
         if (task.getAssignee() == null) {
             engine.getTaskService().claim(taskId, actor.personId());
         } else if (permissions.isAssignee() && !permissions.assignment().isAssignedTo(actor)) {
-            engine.getTaskService().setAssignee(taskId, actor.personId()); // a substitute completes under their own name
+            engine.getTaskService()
+                    .setAssignee(taskId, actor.personId()); // a substitute completes under their own name
         }
         Map<String, Object> variables = new HashMap<>();
         form.fields().stream()
@@ -208,8 +214,10 @@ public final class DefaultUserTaskService implements UserTaskService {
     }
 
     private void storePersonalData(Connection connection, CaseEntity file, SubmittedPersonalData personal) {
-        Map<String, String> commitments =
-                personal.store(new PersonalFieldRepository(connection, keys), file.number(), caseKeys.requireExisting(personal.persons()));
+        Map<String, String> commitments = personal.store(
+                new PersonalFieldRepository(connection, keys),
+                file.number(),
+                caseKeys.requireExisting(personal.persons()));
         new CaseEventRecorder(connection, file.rootId()).recordEntered(commitments);
     }
 
@@ -269,7 +277,8 @@ public final class DefaultUserTaskService implements UserTaskService {
                                 .createTaskQuery()
                                 .taskId(taskId)
                                 .singleResult())
-                        .filter(task -> UserTaskQuery.canClaim(actor, UserTaskGuard.assignmentOf(task), caseOf(connection, task)))
+                        .filter(task -> UserTaskQuery.canClaim(
+                                actor, UserTaskGuard.assignmentOf(task), caseOf(connection, task)))
                         .map(TaskEntity::getAssignee)
                         .filter(assignee -> !assignee.equals(actor.personId()))
                         .map(assignee -> new AlreadyDone("task.held", Map.of("by", assignee))));

@@ -18,7 +18,8 @@ record ExternalTaskGuard(String element) implements ExecutionListener {
     @Override
     public void notify(DelegateExecution execution) {
         // An error or condition triggered by the worker's report counts as its decision, although it cancels the task.
-        if (execution.isCanceled() && !TaskAuthorizationSession.current().reported.contains(execution.getId())) {
+        if (execution.isCanceled()
+                && !TaskAuthorizationSession.current().reported.contains(execution.getId())) {
             return;
         }
         SeparationOfDutiesCheck separation = new SeparationOfDutiesCheck((ExecutionEntity) execution);

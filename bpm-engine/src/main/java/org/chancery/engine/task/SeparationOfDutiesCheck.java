@@ -7,10 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.rowimage.SchemaVersions;
+import org.chancery.engine.persistence.Jdbc;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
 /**
@@ -51,7 +49,8 @@ final class SeparationOfDutiesCheck {
     boolean excludes(String element, String personId) {
         Set<ProcessStepRef> others = separated.separatedFrom(new ProcessStepRef(process, element));
         return !others.isEmpty()
-                && involvementsOf(personId).anyMatch(involvement -> involvement.isIntervention() || others.contains(involvement.step()));
+                && involvementsOf(personId)
+                        .anyMatch(involvement -> involvement.isIntervention() || others.contains(involvement.step()));
     }
 
     /** @param onBehalfOf equal to the actor unless they act as a substitute */
@@ -106,7 +105,8 @@ final class SeparationOfDutiesCheck {
     }
 
     private Stream<Involvement> involvementsOf(String personId) {
-        return involvements().stream().filter(involvement -> involvement.person().equals(personId));
+        return involvements().stream()
+                .filter(involvement -> involvement.person().equals(personId));
     }
 
     private List<Involvement> involvements() {

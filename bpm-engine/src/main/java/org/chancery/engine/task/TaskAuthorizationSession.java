@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
-import org.chancery.engine.persistence.WorkScope;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.gate.InterventionGuard;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.persistence.WorkScope;
 import org.chancery.engine.shard.ShardContext;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.interceptor.Session;
@@ -70,7 +70,9 @@ public final class TaskAuthorizationSession implements InterventionGuard {
      */
     public static <T> T queryOrganisation(Connection connection, Function<Connection, T> query) {
         ShardContext shard = current().shard;
-        return shard.isMain() ? query.apply(connection) : shard.replicas().main().read(query);
+        return shard.isMain()
+                ? query.apply(connection)
+                : shard.replicas().main().read(query);
     }
 
     Instant now() {

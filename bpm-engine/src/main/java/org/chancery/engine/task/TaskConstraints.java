@@ -13,7 +13,10 @@ import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
  * @param calledProcesses the keys of the called processes
  * @param responseTasks the ids of the applicant's tasks that respond to a correction notice
  */
-record TaskConstraints(Map<ProcessStepRef, Set<ProcessStepRef>> separatedSteps, Set<String> calledProcesses, Set<String> responseTasks) {
+record TaskConstraints(
+        Map<ProcessStepRef, Set<ProcessStepRef>> separatedSteps,
+        Set<String> calledProcesses,
+        Set<String> responseTasks) {
 
     static final String PROPERTY = "chancery.duties";
 

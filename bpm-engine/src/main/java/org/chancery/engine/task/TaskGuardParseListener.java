@@ -55,7 +55,8 @@ public final class TaskGuardParseListener extends AbstractBpmnParseListener {
             responseTasks.addAll(responses);
             if (!responses.isEmpty()) {
                 findActivity(definition, id)
-                        .ifPresent(noticeStep -> noticeStep.addBuiltInListener(ExecutionListener.EVENTNAME_START, noticeGuard));
+                        .ifPresent(noticeStep ->
+                                noticeStep.addBuiltInListener(ExecutionListener.EVENTNAME_START, noticeGuard));
             }
         });
         allActivities(definition)

@@ -4,14 +4,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.OrganisationService.Member;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.WorkScope;
+import org.chancery.engine.OrganisationService.Member;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.organisation.StaffRepository;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.WorkScope;
 import org.operaton.bpm.engine.delegate.DelegateTask;
 import org.operaton.bpm.engine.delegate.TaskListener;
 import org.operaton.bpm.engine.impl.context.Context;
@@ -47,15 +47,18 @@ final class UserTaskGuard implements TaskListener {
 
     private static void checkCompletion(TaskEntity task, Actor actor) {
         UserTaskPermissions permissions = UserTaskPermissions.of(task, actor);
-        WorkScope workScope = Optional.ofNullable(TaskAuthorizationSession.current().substitutions.get(task.getId()))
+        WorkScope workScope = Optional.ofNullable(
+                        TaskAuthorizationSession.current().substitutions.get(task.getId()))
                 .orElseGet(permissions::requireOwnWorkScope);
         if (!permissions.assignment().isAssignedTo(actor)) {
-            throw permissions.assignment()
+            throw permissions
+                    .assignment()
                     .assignee()
                     .<RuntimeException>map(UserTaskGuard::alreadyClaimed)
                     .orElseGet(() -> new NotPermitted("task.not-claimed", Map.of()));
         }
-        new SeparationOfDutiesCheck(task.getExecution()).onStepCompleted(task.getTaskDefinitionKey(), actor.personId(), workScope.personId());
+        new SeparationOfDutiesCheck(task.getExecution())
+                .onStepCompleted(task.getTaskDefinitionKey(), actor.personId(), workScope.personId());
         CorrectionNoticeGuard.onTaskCompleted(task.getExecution(), task.getTaskDefinitionKey());
     }
 
@@ -72,24 +75,31 @@ final class UserTaskGuard implements TaskListener {
         // A task without a group belongs to its assignee, so check against the new assignee.
         String assignee = claims && assignment.groups().isEmpty() && before.isEmpty() ? after : before;
         UserTaskPermissions permissions = new UserTaskPermissions(
-                task, new TaskAssignment(assignment.groups(), assignment.persons(), Optional.of(assignee).filter(id -> !id.isEmpty())), actor);
+                task,
+                new TaskAssignment(
+                        assignment.groups(),
+                        assignment.persons(),
+                        Optional.of(assignee).filter(id -> !id.isEmpty())),
+                actor);
         if (!before.isEmpty() && !permissions.isAssignee() && !permissions.canReassign()) {
             throw alreadyClaimed(before);
         }
-        Optional<WorkScope> claimedAs =
-                claims ? Optional.of(permissions.requireWorkScope()) : permissions.findSubstituteWorkScope(after).filter(workScope -> before.isEmpty());
+        Optional<WorkScope> claimedAs = claims
+                ? Optional.of(permissions.requireWorkScope())
+                : permissions.findSubstituteWorkScope(after).filter(workScope -> before.isEmpty());
         claimedAs.ifPresent(permissions::requireNotExcluded);
         if (claimedAs.isEmpty() && !after.isEmpty()) {
             checkReassignment(permissions, actor, after);
         }
-        claimedAs.or(() -> permissions.findSubstituteWorkScope(before))
+        claimedAs
+                .or(() -> permissions.findSubstituteWorkScope(before))
                 .filter(workScope -> !workScope.personId().equals(actor.personId()))
                 .ifPresent(workScope -> recordSubstitution(task, workScope));
     }
 
     private static void checkReassignment(UserTaskPermissions permissions, Actor actor, String to) {
-        Optional<Member> colleague =
-                TaskAuthorizationSession.queryOrganisation(TaskAuthorizationSession.connection(), main -> new StaffRepository(main).find(to));
+        Optional<Member> colleague = TaskAuthorizationSession.queryOrganisation(
+                TaskAuthorizationSession.connection(), main -> new StaffRepository(main).find(to));
         // Only an administrator may assign to a person not on the staff list; completion is still checked.
         boolean allowed = colleague.isPresent()
                 ? permissions.canReassign() || permissions.isAssignee() && permissions.canSee()
@@ -100,7 +110,9 @@ final class UserTaskGuard implements TaskListener {
         if (permissions.isOwnCase()) {
             throw new NotPermitted("task.own-case", Map.of());
         }
-        Optional<NotPermitted> rejection = colleague.isPresent() ? permissions.validateAssignee(colleague.get()) : permissions.validateAssignee(to);
+        Optional<NotPermitted> rejection = colleague.isPresent()
+                ? permissions.validateAssignee(colleague.get())
+                : permissions.validateAssignee(to);
         if (rejection.isPresent()) {
             throw rejection.get();
         }

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.OrganisationService.Member;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.OrganisationService.Member;
+import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.WorkScope;
-import org.chancery.engine.identity.TaskAssignment;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
@@ -72,7 +72,8 @@ public final class UserTaskPermissions {
 
     /** Returns whether the user is the assignee or substitutes for them. */
     public boolean isAssignee() {
-        return assignment.isAssignedTo(actor) || assignment.assignee().flatMap(this::findSubstituteWorkScope).isPresent();
+        return assignment.isAssignedTo(actor)
+                || assignment.assignee().flatMap(this::findSubstituteWorkScope).isPresent();
     }
 
     /** Returns whether the user may reassign the task from another assignee. */
@@ -98,7 +99,10 @@ public final class UserTaskPermissions {
         }
         return isAssignee() || workScopes.size() == 1
                 ? workScopes.getFirst()
-                : workScopes.stream().filter(workScope -> !isExcluded(workScope)).findFirst().orElse(workScopes.getFirst());
+                : workScopes.stream()
+                        .filter(workScope -> !isExcluded(workScope))
+                        .findFirst()
+                        .orElse(workScopes.getFirst());
     }
 
     /** Returns the reason why none of the user's work scopes qualifies. */
@@ -121,7 +125,8 @@ public final class UserTaskPermissions {
     /** Returns the absent person's work scope, if it qualifies the user for the task. */
     Optional<WorkScope> findSubstituteWorkScope(String absent) {
         return workScopes.stream()
-                .filter(workScope -> workScope != authority.own() && workScope.personId().equals(absent))
+                .filter(workScope ->
+                        workScope != authority.own() && workScope.personId().equals(absent))
                 .findFirst();
     }
 
@@ -153,13 +158,16 @@ public final class UserTaskPermissions {
 
     /** Returns the reason why the task cannot be assigned to this staff member; empty if it can. */
     public Optional<NotPermitted> validateAssignee(Member colleague) {
-        return ActorAuthority.qualifies(ActorAuthority.workScopeOf(colleague, Set.of()), assignment, file) && !isRecused(colleague.account())
+        return ActorAuthority.qualifies(ActorAuthority.workScopeOf(colleague, Set.of()), assignment, file)
+                        && !isRecused(colleague.account())
                 ? validateAssignee(colleague.personId())
                 : Optional.of(new NotPermitted("task.colleague-unfit", Map.of()));
     }
 
     /** Checks only separation of duties, which needs no staff record. */
     Optional<NotPermitted> validateAssignee(String personId) {
-        return isExcluded(personId) ? Optional.of(new NotPermitted("task.colleague-barred", Map.of())) : Optional.empty();
+        return isExcluded(personId)
+                ? Optional.of(new NotPermitted("task.colleague-barred", Map.of()))
+                : Optional.empty();
     }
 }

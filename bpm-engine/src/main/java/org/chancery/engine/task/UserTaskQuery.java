@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.UserTaskService.Task;
+import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TaskAssignmentRepository;
 import org.chancery.engine.persistence.WorkScope;
-import org.chancery.engine.identity.TaskAssignment;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
 import org.operaton.bpm.engine.task.TaskQuery;
@@ -49,8 +49,9 @@ final class UserTaskQuery {
         TaskQuery query = engine.getTaskService().createTaskQuery().or();
         query.taskAssigneeIn(workScopes.stream().map(WorkScope::personId).toArray(String[]::new));
         query.taskCandidateUser(actor.personId());
-        Set<String> departments =
-                workScopes.stream().flatMap(workScope -> workScope.groups().stream()).collect(Collectors.toSet());
+        Set<String> departments = workScopes.stream()
+                .flatMap(workScope -> workScope.groups().stream())
+                .collect(Collectors.toSet());
         if (!departments.isEmpty()) {
             query.taskCandidateGroupIn(List.copyOf(departments));
         }
@@ -103,7 +104,8 @@ final class UserTaskQuery {
         return !ActorAuthority.of(actor).workScopesFor(assignment, file).isEmpty();
     }
 
-    private Map<String, CaseEntity> casesByInstance(Connection connection, List<org.operaton.bpm.engine.task.Task> tasks) {
+    private Map<String, CaseEntity> casesByInstance(
+            Connection connection, List<org.operaton.bpm.engine.task.Task> tasks) {
         Set<String> instances = tasks.stream()
                 .map(org.operaton.bpm.engine.task.Task::getProcessInstanceId)
                 .collect(Collectors.toSet());

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.WorkScope;
-import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.identity.TaskAssignment;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.WorkScope;
 import org.operaton.bpm.engine.impl.persistence.entity.ExternalTaskEntity;
 
 /**
@@ -47,7 +47,8 @@ public final class WorkerPermissions {
         if (!covers(task)) {
             throw new NotPermitted("task.other-jurisdiction", Map.of());
         }
-        new SeparationOfDutiesCheck(task.getExecution()).requireNotExcluded(task.getActivityId(), workScope.personId(), workScope.personId());
+        new SeparationOfDutiesCheck(task.getExecution())
+                .requireNotExcluded(task.getActivityId(), workScope.personId(), workScope.personId());
     }
 
     private boolean covers(ExternalTaskEntity task) {
@@ -61,7 +62,8 @@ public final class WorkerPermissions {
     boolean canLock(ExternalTaskEntity task) {
         return task.getExecution(false) != null // null if completed concurrently
                 && covers(task)
-                && !new SeparationOfDutiesCheck(task.getExecution()).excludes(task.getActivityId(), workScope.personId());
+                && !new SeparationOfDutiesCheck(task.getExecution())
+                        .excludes(task.getActivityId(), workScope.personId());
     }
 
     /**

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.model.ProcessMetadata.Flow;
 import org.chancery.engine.model.ProcessOutline.Kind;
 import org.chancery.engine.model.ProcessOutline.Step;
-import org.chancery.engine.model.ProcessMetadata.Flow;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

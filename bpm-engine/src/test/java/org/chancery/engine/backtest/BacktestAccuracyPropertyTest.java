@@ -51,8 +51,12 @@ class BacktestAccuracyPropertyTest {
         Map<String, Variant> all = new LinkedHashMap<>();
         all.put("a higher threshold", new Variant(SubsidyModels.withEditedTable("1000", "2500"), false));
         all.put("a lower threshold", new Variant(SubsidyModels.withEditedTable("1000", "300"), false));
-        all.put("shorter waits", new Variant(SubsidyModels.withEditedProcess("PT30H", "PT2H", "PT80H", "PT79H"), false));
-        all.put("shorter limits", new Variant(SubsidyModels.withEditedProcess("\"2\"", "\"1\"", "\"5\"", "\"3\""), true));
+        all.put(
+                "shorter waits",
+                new Variant(SubsidyModels.withEditedProcess("PT30H", "PT2H", "PT80H", "PT79H"), false));
+        all.put(
+                "shorter limits",
+                new Variant(SubsidyModels.withEditedProcess("\"2\"", "\"1\"", "\"5\"", "\"3\""), true));
         all.put("one more step", new Variant(SubsidyModels.withCountersignTask("plain", "PT4H"), true));
         all.put(
                 "one step after the other",
@@ -137,7 +141,8 @@ class BacktestAccuracyPropertyTest {
     }
 
     private static Set<Difference> differences(SubsidyFixture fixture, String before, String after) {
-        Instant submitted = fixture.engine.cases().view(AUDITOR, before).summary().started();
+        Instant submitted =
+                fixture.engine.cases().view(AUDITOR, before).summary().started();
         Map<Change, String> then = observe(fixture, before, submitted);
         Set<Difference> differences = new HashSet<>();
         observe(fixture, after, submitted).forEach((change, now) -> {
@@ -154,7 +159,8 @@ class BacktestAccuracyPropertyTest {
      * @param submitted dates are shifted as if the case had been submitted at this time
      */
     private static Map<Change, String> observe(SubsidyFixture fixture, String number, Instant submitted) {
-        CaseService.Summary summary = fixture.engine.cases().view(AUDITOR, number).summary();
+        CaseService.Summary summary =
+                fixture.engine.cases().view(AUDITOR, number).summary();
         var history = fixture.operaton().getHistoryService();
         String instance = history.createHistoricProcessInstanceQuery()
                 .processInstanceBusinessKey(number)
@@ -190,7 +196,9 @@ class BacktestAccuracyPropertyTest {
                 .forEach((limit, due) -> {
                     observed.put(
                             new Change(Kind.DEADLINE, limit),
-                            submitted.plus(Duration.between(summary.started(), due)).toString());
+                            submitted
+                                    .plus(Duration.between(summary.started(), due))
+                                    .toString());
                     observed.put(new Change(Kind.LATE, limit), ended.isAfter(due) ? "missed" : "kept");
                 });
         return observed;

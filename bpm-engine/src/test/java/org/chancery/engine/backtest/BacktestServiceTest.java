@@ -19,13 +19,13 @@ import org.chancery.engine.BacktestService.CaseResult;
 import org.chancery.engine.BacktestService.Change;
 import org.chancery.engine.BacktestService.Count;
 import org.chancery.engine.BacktestService.Difference;
-import org.chancery.engine.BacktestService.Uncertainty;
 import org.chancery.engine.BacktestService.Kind;
-import org.chancery.engine.BacktestService.Request;
 import org.chancery.engine.BacktestService.Reason;
+import org.chancery.engine.BacktestService.Request;
 import org.chancery.engine.BacktestService.Result;
 import org.chancery.engine.BacktestService.Run;
 import org.chancery.engine.BacktestService.Summary;
+import org.chancery.engine.BacktestService.Uncertainty;
 import org.chancery.engine.BacktestService.Verdict;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
@@ -73,13 +73,16 @@ class BacktestServiceTest {
     @Test
     void unchangedModelChangesNothingAndNothingIsWritten() {
         long size = fixture.ledger.head().size();
-        ModelFiles cosmeticChange = SubsidyModels.withEditedProcess("<endEvent id=\"paid\"/>", "<endEvent name=\"Paid\" id=\"paid\"/>");
-        assertThat(fixture.backtests().findLatestSummary(ANALYST, cosmeticChange)).isEmpty();
+        ModelFiles cosmeticChange =
+                SubsidyModels.withEditedProcess("<endEvent id=\"paid\"/>", "<endEvent name=\"Paid\" id=\"paid\"/>");
+        assertThat(fixture.backtests().findLatestSummary(ANALYST, cosmeticChange))
+                .isEmpty();
 
         Run run = run(cosmeticChange);
 
         assertThat(run.done()).isEqualTo(4);
-        assertThat(fixture.backtests().findLatestSummary(ANALYST, cosmeticChange)).contains(new Summary(4, 0, 0, 0, 0));
+        assertThat(fixture.backtests().findLatestSummary(ANALYST, cosmeticChange))
+                .contains(new Summary(4, 0, 0, 0, 0));
         assertThat(fixture.backtests().cases(AUDITOR, run.id())).isEmpty();
         assertThat(fixture.ledger.head().size()).isEqualTo(size);
     }
@@ -100,7 +103,8 @@ class BacktestServiceTest {
 
     @Test
     void beingGrantedLessIsWorseHoweverSoon() {
-        ModelFiles strict = SubsidyModels.withEditedProcess("== 'good'", "== 'good' and amount lt 3000", "== 'bad'", "!= ''");
+        ModelFiles strict =
+                SubsidyModels.withEditedProcess("== 'good'", "== 'good' and amount lt 3000", "== 'bad'", "!= ''");
 
         assertThat(cases(strict)).singleElement().satisfies(one -> {
             assertThat(one.number()).isEqualTo(large);
@@ -134,10 +138,12 @@ class BacktestServiceTest {
 
     @Test
     void newFieldMattersOnlyWhereItIsRead() {
-        ModelFiles asking = SubsidyModels.with(SubsidyModels.FILES, "apply.form", "[", "[" + SubsidyModels.field("number", "age") + ",");
+        ModelFiles asking = SubsidyModels.with(
+                SubsidyModels.FILES, "apply.form", "[", "[" + SubsidyModels.field("number", "age") + ",");
         assertThat(result(asking).summary()).isEqualTo(new Summary(4, 0, 0, 0, 0));
 
-        assertThat(result(SubsidyModels.with(asking, "lane.dmn", ">amount<", ">age<")).uncertainties())
+        assertThat(result(SubsidyModels.with(asking, "lane.dmn", ">amount<", ">age<"))
+                        .uncertainties())
                 .containsExactly(new Count<>(new Uncertainty(Reason.UNKNOWN_FACT, "screen", "age"), 4));
     }
 
@@ -156,11 +162,13 @@ class BacktestServiceTest {
                 new Uncertainty(Reason.STUCK, "found", ""),
                 SubsidyModels.withEditedProcess("${notify}", "${drop}"),
                 new Uncertainty(Reason.UNKNOWN_WORK, "refuse", ""),
-                SubsidyModels.with(SubsidyModels.withCountersignTask("plain", "PT1H"), "subsidy.bpmn", "targetDuration", "remark"),
+                SubsidyModels.with(
+                        SubsidyModels.withCountersignTask("plain", "PT1H"), "subsidy.bpmn", "targetDuration", "remark"),
                 new Uncertainty(Reason.NO_DURATION, "countersign", ""));
 
-        doubts.forEach((files, doubt) ->
-                assertThat(result(files).uncertainties()).extracting(Count::item).containsExactly(doubt));
+        doubts.forEach((files, doubt) -> assertThat(result(files).uncertainties())
+                .extracting(Count::item)
+                .containsExactly(doubt));
     }
 
     @Test
@@ -171,9 +179,11 @@ class BacktestServiceTest {
         assertThat(result(SubsidyModels.withEditedProcess(mappings, setting.formatted("amount")))
                         .uncertainties())
                 .containsExactly(new Count<>(new Uncertainty(Reason.UNKNOWN_WORK, "pay", ""), 3));
-        ModelFiles notAsking = SubsidyModels.with(SubsidyModels.FILES, "apply.form", "," + SubsidyModels.field("number", "income"), "");
+        ModelFiles notAsking = SubsidyModels.with(
+                SubsidyModels.FILES, "apply.form", "," + SubsidyModels.field("number", "income"), "");
         assertThat(result(notAsking).summary()).isEqualTo(new Summary(4, 0, 0, 0, 3));
-        assertThat(result(SubsidyModels.withEditedProcess(mappings, setting.formatted("novel"))).summary())
+        assertThat(result(SubsidyModels.withEditedProcess(mappings, setting.formatted("novel")))
+                        .summary())
                 .isEqualTo(new Summary(4, 0, 0, 0, 0));
     }
 
@@ -187,7 +197,10 @@ class BacktestServiceTest {
     @Test
     void draftCannotRevealWithheldValues() {
         ModelFiles prying = SubsidyModels.with(
-                SubsidyModels.withEditedTable("\"fast\"", "income"), "subsidy.bpmn", "value=\"amount,", "value=\"income, amount,");
+                SubsidyModels.withEditedTable("\"fast\"", "income"),
+                "subsidy.bpmn",
+                "value=\"amount,",
+                "value=\"income, amount,");
         Run run = run(prying);
         assertThat(fixture.backtests().cases(ANALYST, run.id())).isEmpty();
         assertThat(run.result().orElseThrow().hidden()).isEqualTo(1);
@@ -240,8 +253,11 @@ class BacktestServiceTest {
         String entity = "<!DOCTYPE d [<!ENTITY x SYSTEM \"file:///etc/passwd\">]><definitions";
         assertRejected("backtest.unreadable", () -> run(SubsidyModels.withEditedTable("<definitions", entity)));
         assertRejected("backtest.unreadable", () -> run(SubsidyModels.withEditedProcess("<definitions", entity)));
-        assertRejected("backtest.unreadable", () -> run(SubsidyModels.withEditedProcess("targetRef=\"paid\"", "targetRef=\"bounce\"")));
-        assertRejected("backtest.no-process", () -> run(SubsidyModels.withEditedProcess("id=\"subsidy\"", "id=\"other\"")));
+        assertRejected(
+                "backtest.unreadable",
+                () -> run(SubsidyModels.withEditedProcess("targetRef=\"paid\"", "targetRef=\"bounce\"")));
+        assertRejected(
+                "backtest.no-process", () -> run(SubsidyModels.withEditedProcess("id=\"subsidy\"", "id=\"other\"")));
     }
 
     private static void assertRejected(String code, Runnable action) {

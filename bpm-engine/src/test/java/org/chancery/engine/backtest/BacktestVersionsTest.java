@@ -15,14 +15,14 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.BacktestService.CaseResult;
 import org.chancery.engine.BacktestService.Change;
 import org.chancery.engine.BacktestService.Difference;
-import org.chancery.engine.BacktestService.Uncertainty;
 import org.chancery.engine.BacktestService.Kind;
 import org.chancery.engine.BacktestService.Reason;
 import org.chancery.engine.BacktestService.Run;
 import org.chancery.engine.BacktestService.Summary;
-import org.chancery.engine.SlaService;
-import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.BacktestService.Uncertainty;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.SlaService;
 import org.chancery.engine.backtest.SubsidyFixture.Script;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,7 +59,8 @@ class BacktestVersionsTest {
                 .execute();
         fixture.finish(modified, usual);
         String migrated = fixture.submit(usual);
-        assertThat(fixture.backtest(SubsidyModels.FILES, Instant.EPOCH).result()).isPresent();
+        assertThat(fixture.backtest(SubsidyModels.FILES, Instant.EPOCH).result())
+                .isPresent();
         ModelFiles second = SubsidyModels.withEditedProcess("PT30H", "PT10M");
         fixture.deploy(second);
         var versions = fixture.engine.models().versions();
@@ -79,7 +80,10 @@ class BacktestVersionsTest {
         Run run = fixture.backtest(second, Instant.EPOCH);
         assertThat(run.result().orElseThrow().summary()).isEqualTo(new Summary(7, 0, 0, 0, 2));
         assertThat(fixture.backtests().cases(ANALYST, run.id()))
-                .extracting(CaseResult::number, CaseResult::differences, one -> one.uncertainty().map(Uncertainty::reason))
+                .extracting(
+                        CaseResult::number,
+                        CaseResult::differences,
+                        one -> one.uncertainty().map(Uncertainty::reason))
                 .containsExactly(
                         tuple(open, List.of(), Optional.of(Reason.OPEN)),
                         tuple(modified, List.of(), Optional.of(Reason.BY_HAND)));
@@ -99,7 +103,8 @@ class BacktestVersionsTest {
         sla.resume(CLERK, number);
         sla.extend(new Actor("p-head", "amr", Set.of(Actor.Role.SUPERVISOR), Set.of("amr")), number);
         fixture.finish(number, usual);
-        assertThat(fixture.backtest(own, submitted).result().orElseThrow().summary()).isEqualTo(new Summary(1, 0, 0, 0, 0));
+        assertThat(fixture.backtest(own, submitted).result().orElseThrow().summary())
+                .isEqualTo(new Summary(1, 0, 0, 0, 0));
 
         // the same limits, but from the template, which allows no pause or extension
         Run run = fixture.backtest(SubsidyModels.FILES, submitted);

@@ -14,18 +14,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.DecisionReevaluation;
 import org.chancery.engine.DecisionReevaluation.Finding;
 import org.chancery.engine.DecisionReevaluation.Input;
 import org.chancery.engine.DecisionReevaluation.Output;
 import org.chancery.engine.DecisionReevaluation.State;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.backtest.SubsidyFixture.Script;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
-import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,7 +52,10 @@ class DecisionReevaluatorTest {
     }
 
     private static DecisionReevaluation reevaluate(Actor actor, String number) {
-        return fixture.engine.cases().reevaluateDecisions(actor, number, leaf(number)).getFirst();
+        return fixture.engine
+                .cases()
+                .reevaluateDecisions(actor, number, leaf(number))
+                .getFirst();
     }
 
     /** Deploys a new version whose table reads the non-public income, and submits a case. */
@@ -102,9 +105,11 @@ class DecisionReevaluatorTest {
         DecisionReevaluation before = reevaluate(AUDITOR, number);
         assertThat(before.finding()).isEqualTo(Finding.SAME);
 
-        fixture.executeBypassingGate("update ACT_GE_BYTEARRAY set BYTES_ = stringtoutf8(replace(utf8tostring(BYTES_), '1000',"
-                + " '9000')) where NAME_ = 'lane.dmn' and DEPLOYMENT_ID_ ="
-                + " (select DEPLOYMENT_ID_ from ACT_RE_DECISION_DEF where VERSION_ = " + before.version() + ")");
+        fixture.executeBypassingGate(
+                "update ACT_GE_BYTEARRAY set BYTES_ = stringtoutf8(replace(utf8tostring(BYTES_), '1000',"
+                        + " '9000')) where NAME_ = 'lane.dmn' and DEPLOYMENT_ID_ ="
+                        + " (select DEPLOYMENT_ID_ from ACT_RE_DECISION_DEF where VERSION_ = " + before.version()
+                        + ")");
 
         DecisionReevaluation after = reevaluate(AUDITOR, number);
         assertThat(after.finding()).isEqualTo(Finding.TABLE_CHANGED);
@@ -114,7 +119,8 @@ class DecisionReevaluatorTest {
 
     @Test
     void inputThatDoesNotMatchItsCommitmentIsReported() {
-        DecisionReevaluation rerun = reevaluateForged(submitDecidedByIncome("sealed"), text -> text.replace("4711", "4712"));
+        DecisionReevaluation rerun =
+                reevaluateForged(submitDecidedByIncome("sealed"), text -> text.replace("4711", "4712"));
 
         assertThat(rerun.finding()).isEqualTo(Finding.VALUE_CHANGED);
         assertThat(rerun.inputs()).containsExactly(new Input("Amount", State.CHANGED, ""));
@@ -123,7 +129,8 @@ class DecisionReevaluatorTest {
     @Test
     void resultThatDiffersFromTheTableIsReported() {
         fixture.deploy(SubsidyModels.FILES);
-        DecisionReevaluation rerun = reevaluateForged(fixture.submit(Script.of(999, "good", 1)), text -> text.replace("\"fast\"", "\"slow\""));
+        DecisionReevaluation rerun = reevaluateForged(
+                fixture.submit(Script.of(999, "good", 1)), text -> text.replace("\"fast\"", "\"slow\""));
 
         assertThat(rerun.finding()).isEqualTo(Finding.DIFFERENT);
         assertThat(rerun.outputs()).contains(new Output("lane", State.PUBLIC, "slow", "fast"));
@@ -143,7 +150,10 @@ class DecisionReevaluatorTest {
         CaseRecordLocator real = transactions.run(connection -> CaseRecordLocator.of(
                 connection,
                 number,
-                new CaseRepository(connection).findByNumber(number).orElseThrow().rootId()));
+                new CaseRepository(connection)
+                        .findByNumber(number)
+                        .orElseThrow()
+                        .rootId()));
         return new DecisionReevaluator(transactions, forged, any -> Optional.of(forgedPart))
                 .reevaluateAll(
                         new CaseRecordLocator(real.salt(), real.pseudonym(), List.of(0L)),

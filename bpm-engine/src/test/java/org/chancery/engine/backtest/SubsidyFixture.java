@@ -28,21 +28,21 @@ import java.util.concurrent.locks.LockSupport;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.BacktestService;
-import org.chancery.engine.CaseService;
 import org.chancery.engine.BusinessCalendar;
-import org.chancery.engine.SlaService;
+import org.chancery.engine.CaseService;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
-import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.SlaService;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.ledger.Leaf;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
@@ -104,8 +104,8 @@ final class SubsidyFixture implements AutoCloseable {
         Map<String, ServiceTaskHandler> handlers = Map.of(
                 "drop", context -> context.setStatus(CaseService.Status.WITHDRAWN),
                 "startOwnClock", context -> context.startClock(CUSTOM_POLICY));
-        ServiceBundle bundle =
-                new ServiceBundle(SubsidyModels.KEY, SubsidyModels.FILES.resources(), handlers, Optional.of(new SevenDayCalendar()));
+        ServiceBundle bundle = new ServiceBundle(
+                SubsidyModels.KEY, SubsidyModels.FILES.resources(), handlers, Optional.of(new SevenDayCalendar()));
         engine = (EngineNode) EngineNode.start(
                 new EngineConfig("engine-1", database, new ManualClock(), List.of(bundle), Map.of(), false),
                 ledger,
@@ -130,7 +130,8 @@ final class SubsidyFixture implements AutoCloseable {
 
     PrivatePart decrypt(Leaf leaf) {
         try (Connection connection = directConnection()) {
-            return PrivatePart.decode(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), GatedSchema.load(connection));
+            return PrivatePart.decode(
+                    ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), GatedSchema.load(connection));
         } catch (SQLException e) {
             throw new AssertionError(e);
         }
@@ -185,7 +186,9 @@ final class SubsidyFixture implements AutoCloseable {
     void finish(String number, Script script) {
         String instance = instance(number);
         Map<String, Instant> since = new HashMap<>();
-        for (List<ScheduledAction> actions = pendingActions(instance, script, since); !actions.isEmpty(); actions = pendingActions(instance, script, since)) {
+        for (List<ScheduledAction> actions = pendingActions(instance, script, since);
+                !actions.isEmpty();
+                actions = pendingActions(instance, script, since)) {
             ScheduledAction next = Collections.min(actions, Comparator.comparing(ScheduledAction::at));
             now = next.at().isAfter(now) ? next.at() : now;
             next.action().run();
@@ -198,7 +201,8 @@ final class SubsidyFixture implements AutoCloseable {
         jobs.createJobQuery()
                 .processInstanceId(instance)
                 .list()
-                .forEach(job -> actions.add(new ScheduledAction(job.getDuedate().toInstant(), () -> jobs.executeJob(job.getId()))));
+                .forEach(job -> actions.add(
+                        new ScheduledAction(job.getDuedate().toInstant(), () -> jobs.executeJob(job.getId()))));
         Map<String, Runnable> waiting = new HashMap<>();
         operaton()
                 .getTaskService()
@@ -242,8 +246,8 @@ final class SubsidyFixture implements AutoCloseable {
 
     /** Backtests the cases submitted since the given time, including open ones, and waits for the result. */
     BacktestService.Run backtest(ModelFiles files, Instant since) {
-        BacktestService.Run run =
-                awaitFinished(backtests().start(ANALYST, new BacktestService.Request(SubsidyModels.KEY, files, since, 1_000, true)));
+        BacktestService.Run run = awaitFinished(
+                backtests().start(ANALYST, new BacktestService.Request(SubsidyModels.KEY, files, since, 1_000, true)));
         assertThat(run.state()).isEqualTo(BacktestService.State.FINISHED);
         return run;
     }

@@ -12,8 +12,8 @@ import java.util.Map;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.ModelService;
-import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,8 +73,9 @@ class BrokenDeploymentTest {
             sql.setBytes(1, "title=Other\nsummary=\\u12".getBytes(UTF_8));
             assertThat(sql.executeUpdate()).isEqualTo(1);
         }
-        ModelService fresh = new DefaultModelService(fixture.engine, new TransactionRunner((ProcessEngineConfigurationImpl)
-                fixture.engine.getProcessEngineConfiguration()));
+        ModelService fresh =
+                new DefaultModelService(fixture.engine, new TransactionRunner((ProcessEngineConfigurationImpl)
+                        fixture.engine.getProcessEngineConfiguration()));
         ModelService.Service service = fresh.services().getFirst();
         assertThat(service.titles()).containsEntry("en", "Licence").containsEntry("zh-CN", "营业执照");
         assertThat(fresh.texts(service.definitionId(), "en")).isEmpty();

@@ -31,12 +31,15 @@ class CaseFieldVisibilityTest {
                     .doesNotContain("score");
 
             complete(fixture, TAX_ZHAO, Map.of("quota", 25));
-            assertThat(visibleFields(fixture, TAX_ZHAO, number)).contains("quota").doesNotContain("score");
+            assertThat(visibleFields(fixture, TAX_ZHAO, number))
+                    .contains("quota")
+                    .doesNotContain("score");
             assertThat(visibleFields(fixture, AMR_LI, number))
                     .contains("company", "capital", "verdict", "score")
                     .doesNotContain("quota");
             for (Actor all : List.of(FOUNDER, AUDITOR)) {
-                assertThat(visibleFields(fixture, all, number)).contains("company", "capital", "verdict", "score", "quota");
+                assertThat(visibleFields(fixture, all, number))
+                        .contains("company", "capital", "verdict", "score", "quota");
             }
         }
     }

@@ -66,7 +66,8 @@ class CaseServiceTest {
         assertThat(open.status()).isEqualTo(Status.OPEN);
         assertThat(open.promised()).contains(LicenceModels.PROMISED);
 
-        fixture.tasks().complete(AMR_LI, fixture.task(AMR_LI, number), Map.of("verdict", "supplement", "reason", "再说明"));
+        fixture.tasks()
+                .complete(AMR_LI, fixture.task(AMR_LI, number), Map.of("verdict", "supplement", "reason", "再说明"));
         fixture.tasks().complete(FOUNDER, fixture.task(FOUNDER, number), Map.of("plans", "奶制品"));
         fixture.tasks().complete(AMR_WANG, fixture.task(AMR_WANG, number), Map.of("verdict", "grant"));
         CaseService.View view = fixture.cases().view(FOUNDER, number);
@@ -98,7 +99,8 @@ class CaseServiceTest {
     @Tag(EachDatabase.H2_ONLY) // reads the output of H2's SCRIPT command
     void noRowHoldsPersonalDataInPlaintext() throws Exception {
         String number = fixture.submit("clear");
-        fixture.tasks().complete(AMR_LI, fixture.task(AMR_LI, number), Map.of("verdict", "supplement", "reason", "绝密理由"));
+        fixture.tasks()
+                .complete(AMR_LI, fixture.task(AMR_LI, number), Map.of("verdict", "supplement", "reason", "绝密理由"));
         try (Connection connection = fixture.connection();
                 Statement statement = connection.createStatement();
                 ResultSet script = statement.executeQuery("script")) {
@@ -192,7 +194,9 @@ class CaseServiceTest {
                 .containsEntry("holders", List.of(Map.of("name", "阿依古丽")))
                 .doesNotContainKey("capital");
         fixture.tasks().complete(AMR_LI, fixture.task(AMR_LI, number), Map.of("verdict", "grant", "reason", "符合"));
-        assertThat(visibleFields(AMR_LI, number)).contains("company", "verdict").doesNotContain("citizen", "holders", "reason");
+        assertThat(visibleFields(AMR_LI, number))
+                .contains("company", "verdict")
+                .doesNotContain("citizen", "holders", "reason");
         assertThat(visibleFields(TAX_ZHAO, number)).contains("company").doesNotContain("citizen", "holders", "reason");
         for (Actor actor : List.of(AUDITOR, ADMIN)) {
             assertThat(visibleFields(actor, number))

@@ -23,7 +23,9 @@ class ConcurrentTaskCompletionTest {
     @Test
     void branchesCompletedAtTheSameMomentAreAllRecorded() throws Exception {
         try (UngatedEngineFixture fixture = new UngatedEngineFixture(
-                        UngatedEngineFixture.files("side.bpmn", bpmn(DEPARTMENTS), "ask.form", FORM), Map.of(), Map.of());
+                        UngatedEngineFixture.files("side.bpmn", bpmn(DEPARTMENTS), "ask.form", FORM),
+                        Map.of(),
+                        Map.of());
                 var clerks = Executors.newFixedThreadPool(DEPARTMENTS.size())) {
             for (int round = 0; round < 6; round++) {
                 String number = fixture.cases().start(UngatedEngineFixture.FOUNDER, "side", Map.of(), "round " + round);
@@ -41,7 +43,9 @@ class ConcurrentTaskCompletionTest {
                 for (Future<?> each : all) {
                     each.get();
                 }
-                assertThat(fixture.cases().view(UngatedEngineFixture.FOUNDER, number).tokens())
+                assertThat(fixture.cases()
+                                .view(UngatedEngineFixture.FOUNDER, number)
+                                .tokens())
                         .isEmpty();
             }
         }
@@ -50,14 +54,17 @@ class ConcurrentTaskCompletionTest {
     @Test
     void inboxCanBeOpenedWhileItsTasksAreBeingCompleted() throws Exception {
         try (UngatedEngineFixture fixture = new UngatedEngineFixture(
-                        UngatedEngineFixture.files("side.bpmn", bpmn(List.of("tax")), "ask.form", FORM), Map.of(), Map.of());
+                        UngatedEngineFixture.files("side.bpmn", bpmn(List.of("tax")), "ask.form", FORM),
+                        Map.of(),
+                        Map.of());
                 var worker = Executors.newSingleThreadExecutor()) {
             Actor clerk = UngatedEngineFixture.person("p-tax", "tax", Role.CLERK, "tax");
             for (int number = 0; number < 40; number++) {
                 fixture.cases().start(UngatedEngineFixture.FOUNDER, "side", Map.of(), "case " + number);
             }
-            List<String> tasks =
-                    fixture.tasks().inbox(clerk).stream().map(UserTaskService.Task::id).toList();
+            List<String> tasks = fixture.tasks().inbox(clerk).stream()
+                    .map(UserTaskService.Task::id)
+                    .toList();
             Future<?> work =
                     worker.submit(() -> tasks.forEach(task -> fixture.tasks().complete(clerk, task, Map.of())));
             while (!work.isDone()) {

@@ -93,7 +93,8 @@ class DataSubjectKeysTest {
     }
 
     private static Map<String, State> states(Actor actor, String number) {
-        return fixture.cases().view(actor, number).fields().stream().collect(Collectors.toMap(Field::name, Field::state));
+        return fixture.cases().view(actor, number).fields().stream()
+                .collect(Collectors.toMap(Field::name, Field::state));
     }
 
     private static Map<String, String> values(String number) {
@@ -103,8 +104,10 @@ class DataSubjectKeysTest {
     }
 
     private static List<?> holders(Actor actor, String number) {
-        return (List<?>)
-                fixture.tasks().open(actor, fixture.task(actor, number)).values().get("holders");
+        return (List<?>) fixture.tasks()
+                .open(actor, fixture.task(actor, number))
+                .values()
+                .get("holders");
     }
 
     @Test
@@ -237,7 +240,9 @@ class DataSubjectKeysTest {
         complete(AMR_LI, number, Map.of("verdict", "supplement"));
         complete(FOUNDER, number, Map.of("plans", "奶", "holders", List.of()));
         assertThat(values(number)).doesNotContainKeys("holders[0]", "holders[1]", "holders");
-        assertThat(subjectsByField(number)).as("their keys can be found and erased").containsAllEntriesOf(before);
+        assertThat(subjectsByField(number))
+                .as("their keys can be found and erased")
+                .containsAllEntriesOf(before);
     }
 
     @Test
@@ -292,7 +297,8 @@ class DataSubjectKeysTest {
     void duplicateDetectionNeedsTheSubjectKeys() throws Exception {
         String number = submit("17");
         ServiceBundle service = LicenceBundles.withPersons();
-        try (UngatedEngineFixture elsewhere = new UngatedEngineFixture(service.resources(), service.handlers(), LicenceBundles.checks())) {
+        try (UngatedEngineFixture elsewhere =
+                new UngatedEngineFixture(service.resources(), service.handlers(), LicenceBundles.checks())) {
             assertThat(submissionDigest(elsewhere, submit(elsewhere, "17")))
                     .as("the same person, key and form, but other keys of persons")
                     .isNotEqualTo(submissionDigest(fixture, number));

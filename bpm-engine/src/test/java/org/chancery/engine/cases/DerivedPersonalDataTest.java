@@ -23,7 +23,8 @@ class DerivedPersonalDataTest {
             promise.run(context);
             context.setPersonalField("ofAge", "citizen", "false");
         });
-        try (UngatedEngineFixture fixture = new UngatedEngineFixture(service.resources(), handlers, LicenceBundles.checks())) {
+        try (UngatedEngineFixture fixture =
+                new UngatedEngineFixture(service.resources(), handlers, LicenceBundles.checks())) {
             String number = fixture.cases().start(FOUNDER, "licence", LicenceModels.application(), "found");
             String person;
             try (Connection connection = fixture.connection()) {
@@ -43,8 +44,9 @@ class DerivedPersonalDataTest {
                     .isZero();
             fixture.keys.erase(person);
             try (Connection connection = fixture.connection()) {
-                PersonalFieldRepository.Decrypted stored =
-                        new PersonalFieldRepository(connection, fixture.keys).findByCase(number).get("ofAge");
+                PersonalFieldRepository.Decrypted stored = new PersonalFieldRepository(connection, fixture.keys)
+                        .findByCase(number)
+                        .get("ofAge");
                 assertThat(stored.erased()).isTrue();
                 assertThat(stored.value()).isEmpty();
             }

@@ -10,8 +10,8 @@ import java.sql.Statement;
 import java.time.Instant;
 import java.util.Base64;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.CaseCertificationService.Person;
 import org.chancery.engine.CaseCertificationService.FindingRef;
+import org.chancery.engine.CaseCertificationService.Person;
 import org.chancery.engine.register.RegisterRepository;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,7 +56,9 @@ class DeviationRepositoryTest {
 
     @Test
     void eachDeviationIsConfirmedSeparately() {
-        assertThat(repository.findReasons(OTHER)).isEqualTo(repository.findReasons(ONE)).hasSize(1);
+        assertThat(repository.findReasons(OTHER))
+                .isEqualTo(repository.findReasons(ONE))
+                .hasSize(1);
         assertThat(repository.confirm(ONE, 0, AUDITOR)).isTrue();
         assertThat(repository.confirm(ONE, 0, AUDITOR)).isFalse();
         assertThat(repository.findConfirmation(OTHER)).isEmpty();
@@ -67,7 +69,9 @@ class DeviationRepositoryTest {
     @Test
     void unmarkedConfirmationCoversBothDeviations() throws Exception {
         tables.putIfAbsent("chancery.deviations-recorded", legacyKey(), GIVEN + "\"number\":\"0\"}");
-        assertThat(repository.findConfirmation(ONE)).isEqualTo(repository.findConfirmation(OTHER)).isPresent();
+        assertThat(repository.findConfirmation(ONE))
+                .isEqualTo(repository.findConfirmation(OTHER))
+                .isPresent();
         assertThat(repository.confirm(OTHER, 0, AUDITOR)).isFalse();
     }
 }

@@ -42,7 +42,9 @@ class ErasureListsTest {
     @Test
     void onlyScreenListsAreLimitedAndPendingRequestsComeFirst() throws SQLException {
         try (UngatedEngineFixture fixture = new UngatedEngineFixture(
-                        LicenceBundles.bundle().resources(), LicenceBundles.bundle().handlers(), LicenceBundles.checks());
+                        LicenceBundles.bundle().resources(),
+                        LicenceBundles.bundle().handlers(),
+                        LicenceBundles.checks());
                 Connection connection = fixture.connection()) {
             ErasureRepository erasures = new ErasureRepository(connection);
             erasures.insert(erasure("oldest", State.REQUESTED, 0));

@@ -22,7 +22,9 @@ public final class LicenceBundles {
 
     /** Returns a variant without public facts that also hides the registrar's decision from other departments. */
     public static ServiceBundle withoutPublicFactsOrResults() {
-        return bundle(LicenceModels.BPMN.replace("publicFacts", "note"), LicenceModels.REGISTER.replace("\"result\"", "\"note\""));
+        return bundle(
+                LicenceModels.BPMN.replace("publicFacts", "note"),
+                LicenceModels.REGISTER.replace("\"result\"", "\"note\""));
     }
 
     /** Returns a variant with separate data subjects for the citizen, each holder and the registrar's notes. */

@@ -84,7 +84,8 @@ final class LicenceModels {
                     context.setDeadlines(PROMISED, PROMISED.plusSeconds(3600));
                     context.setStatus(Status.OPEN);
                     context.setVariable(
-                            "initial", context.personalField("citizen").orElse("?").substring(0, 1));
+                            "initial",
+                            context.personalField("citizen").orElse("?").substring(0, 1));
                     context.setVariable("serial", context.registers().next("licences"));
                 }),
                 Map.of(

@@ -8,10 +8,10 @@ import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
 
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelService;
 import org.junit.jupiter.api.AfterAll;
@@ -80,7 +80,9 @@ class ModelCheckServiceTest {
         String requires = "<informationRequirement><requiredDecision href='#gone'/></informationRequirement>";
         ModelFiles first = ModelFiles.of(Map.of("first.bpmn", messageStart.formatted("first")));
         fixture.models().deploy(ANALYST, "first", first.resources());
-        assertThat(checks.check(ANALYST, first).errors()).extracting(Finding::code).doesNotContain("model.start-message");
+        assertThat(checks.check(ANALYST, first).errors())
+                .extracting(Finding::code)
+                .doesNotContain("model.start-message");
 
         ModelFiles doubled = VALID.with(Map.of(
                 "second.bpmn", messageStart.formatted("second"),

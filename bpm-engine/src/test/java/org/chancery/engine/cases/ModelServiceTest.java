@@ -46,13 +46,16 @@ class ModelServiceTest {
         fixture.services.deployServices().run();
         assertThat(fixture.models().versions()).isEqualTo(before);
         Map<String, byte[]> other = UngatedEngineFixture.files(
-                "other.bpmn", LicenceModels.BPMN.replace("licence", "other").replace("formRef=\"apply\"", "formRef=\"a\""),
+                "other.bpmn",
+                        LicenceModels.BPMN.replace("licence", "other").replace("formRef=\"apply\"", "formRef=\"a\""),
                 "a.form", LicenceModels.APPLY.replace("\"apply\"", "\"a\""),
                 "register.form", LicenceModels.REGISTER,
                 "supplement.form", LicenceModels.SUPPLEMENT,
                 "tax.form", LicenceModels.TAX);
-        assertThatThrownBy(() -> fixture.models().deploy(AMR_LI, "other", other)).isInstanceOf(NotPermitted.class);
-        ModelService.Version version = fixture.models().deploy(ANALYST, "other", other).get(0);
+        assertThatThrownBy(() -> fixture.models().deploy(AMR_LI, "other", other))
+                .isInstanceOf(NotPermitted.class);
+        ModelService.Version version =
+                fixture.models().deploy(ANALYST, "other", other).get(0);
         assertThat(version.deployedBy()).isEqualTo("p-analyst");
         assertThat(version.version()).isEqualTo(1);
         assertThat(fixture.models().deploy(ANALYST, "other", other).get(0).definitionId())

@@ -56,7 +56,8 @@ class RuntimeRestrictionsTest {
         var scripts = fixture.configuration.getScriptEngineResolver();
         for (String language :
                 List.of("groovy", "javascript", "ecmascript", "python", "FEEL-unary-tests", "feel-scala")) {
-            assertThatThrownBy(() -> scripts.getScriptEngine(language, true)).hasMessageContaining("only FEEL is supported");
+            assertThatThrownBy(() -> scripts.getScriptEngine(language, true))
+                    .hasMessageContaining("only FEEL is supported");
         }
         assertThat(scripts.getScriptEngine("feel", true)).isNotNull();
         var factory = fixture.configuration.getScriptFactory();

@@ -15,19 +15,19 @@ import java.util.UUID;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.ReleaseService;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.FieldValidator;
 import org.chancery.engine.ModelService;
+import org.chancery.engine.ReleaseService;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.UserTaskService;
 import org.chancery.engine.ServiceTaskHandler;
-import org.chancery.engine.gate.SharedMappingsEngineConfiguration;
-import org.chancery.engine.recovery.SchemaInstaller;
+import org.chancery.engine.UserTaskService;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.gate.SharedMappingsEngineConfiguration;
+import org.chancery.engine.recovery.SchemaInstaller;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.ProcessEngineConfiguration;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
@@ -57,7 +57,10 @@ public final class UngatedEngineFixture implements AutoCloseable {
     public final ProcessEngine engine;
     public final EngineBootstrap.Components services;
 
-    public UngatedEngineFixture(Map<String, byte[]> resources, Map<String, ServiceTaskHandler> handlers, Map<String, FieldValidator> checks) {
+    public UngatedEngineFixture(
+            Map<String, byte[]> resources,
+            Map<String, ServiceTaskHandler> handlers,
+            Map<String, FieldValidator> checks) {
         EngineConfig config = new EngineConfig(
                 "engine-1",
                 new EngineConfig.Database.H2(Path.of("unused")),

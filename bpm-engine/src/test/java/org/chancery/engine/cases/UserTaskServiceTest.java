@@ -249,8 +249,8 @@ class UserTaskServiceTest {
         ActorContext.runAs(ADMIN, () -> tasks.setAssignee(task, "p-wang"));
         assertThatThrownBy(() -> ActorContext.runAs(AMR_LI, () -> tasks.setAssignee(task, "p-li")))
                 .hasRootCauseInstanceOf(AlreadyDone.class);
-        assertThatThrownBy(() ->
-                        ActorContext.runAs(ADMIN, () -> fixture.engine.getRuntimeService().startProcessInstanceByKey("licence")))
+        assertThatThrownBy(() -> ActorContext.runAs(
+                        ADMIN, () -> fixture.engine.getRuntimeService().startProcessInstanceByKey("licence")))
                 .isInstanceOf(NotPermitted.class);
         assertThatThrownBy(() -> ActorContext.runAs(
                         ADMIN, () -> fixture.engine.getRuntimeService().startProcessInstanceByKey("licence", number)))

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.chancery.engine.ModelService;
-import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.cases.UngatedEngineFixture;
 import org.junit.jupiter.api.Test;
 
 class EngineCommandTest {

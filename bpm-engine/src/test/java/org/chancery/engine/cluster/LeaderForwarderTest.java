@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.UserTaskService;
+import org.chancery.engine.fixtures.FakeClusterMessaging;
+import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.identity.RequestTraceContext;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.FakeClusterMessaging;
 import org.chancery.ledger.AppendResult;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,7 +69,8 @@ class LeaderForwarderTest {
     private final IdempotentCommandExecutor leader = new IdempotentCommandExecutor(services(tasks), ledger, () -> open);
 
     private static EngineServices services(UserTaskService tasks) {
-        return new EngineServices(null, null, tasks, null, null, null, null, null, null, null, null, null, Optional.empty());
+        return new EngineServices(
+                null, null, tasks, null, null, null, null, null, null, null, null, null, Optional.empty());
     }
 
     /** A standby member. Each request uses the next queued connection. */
@@ -136,8 +137,8 @@ class LeaderForwarderTest {
     void callerAtAStandbyReceivesTheLeaf() {
         Standby members = new Standby();
         List<AppendResult> appended = new ArrayList<>();
-        members.connections.add(payload ->
-                CompletableFuture.supplyAsync(() -> leader.handleRequest(payload)).join());
+        members.connections.add(payload -> CompletableFuture.supplyAsync(() -> leader.handleRequest(payload))
+                .join());
 
         RequestTraceContext.start("4bf92f3577b34da6a3ce929d0e0e4736", appended::add);
         try {
@@ -183,7 +184,8 @@ class LeaderForwarderTest {
     @Test
     void commandFromAnEarlierTermIsNotExecuted() {
         byte[] late = CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), CLAIM), TERM - 1);
-        assertThatThrownBy(() -> CommandCodec.decodeResponse(leader.handleRequest(late))).isInstanceOf(EngineException.NotCurrent.class);
+        assertThatThrownBy(() -> CommandCodec.decodeResponse(leader.handleRequest(late)))
+                .isInstanceOf(EngineException.NotCurrent.class);
         assertThat(claimed).isEmpty();
     }
 
@@ -201,7 +203,8 @@ class LeaderForwarderTest {
     @Test
     void leaderWhoseGateIsClosedDoesNothing() {
         open = false;
-        byte[] response = leader.handleRequest(CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), CLAIM), TERM));
+        byte[] response =
+                leader.handleRequest(CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), CLAIM), TERM));
         assertThatThrownBy(() -> CommandCodec.decodeResponse(response)).isInstanceOf(EngineException.NotCurrent.class);
         assertThat(claimed).isEmpty();
     }
@@ -215,9 +218,11 @@ class LeaderForwarderTest {
         };
         byte[] request = CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), CLAIM), TERM);
         byte[] response = leader.handleRequest(request);
-        assertThatThrownBy(() -> CommandCodec.decodeResponse(response)).isInstanceOf(EngineException.UnknownOutcome.class);
+        assertThatThrownBy(() -> CommandCodec.decodeResponse(response))
+                .isInstanceOf(EngineException.UnknownOutcome.class);
         open = true;
-        assertThat(CommandCodec.decodeResponse(leader.handleRequest(request)).size()).isEqualTo(2);
+        assertThat(CommandCodec.decodeResponse(leader.handleRequest(request)).size())
+                .isEqualTo(2);
         assertThat(claimed).containsExactly("t-1");
     }
 
@@ -326,6 +331,7 @@ class LeaderForwarderTest {
                 "t",
                 Map.of("verdict", "grant", "amount", 12, "share", 0.5, "holders", List.of(Map.of("a", true))));
         CommandCodec.Request request = new CommandCodec.Request(UUID.randomUUID(), complete);
-        assertThat(CommandCodec.decodeRequest(CommandCodec.encode(request, TERM))).isEqualTo(request);
+        assertThat(CommandCodec.decodeRequest(CommandCodec.encode(request, TERM)))
+                .isEqualTo(request);
     }
 }

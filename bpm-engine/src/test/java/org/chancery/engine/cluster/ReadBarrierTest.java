@@ -68,7 +68,8 @@ class ReadBarrierTest {
                 return false;
             }
         };
-        new ReadBarrier(deposed, () -> true, () -> 7, (size, millis) -> awaited.add(size)).await(Duration.ofMillis(120));
+        new ReadBarrier(deposed, () -> true, () -> 7, (size, millis) -> awaited.add(size))
+                .await(Duration.ofMillis(120));
         assertThat(standby().await(Duration.ofMillis(120))).isFalse();
         assertThat(awaited).isEmpty();
     }

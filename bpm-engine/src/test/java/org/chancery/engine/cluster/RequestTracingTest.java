@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ErrandServiceFixture;
 import org.chancery.engine.RecordId;
-import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -65,7 +65,8 @@ class RequestTracingTest {
             assertThat(appended).isNotEmpty();
             assertThat(lines.list)
                     .hasSameSizeAs(appended)
-                    .allSatisfy(line -> assertThat(line.getMDCPropertyMap()).containsEntry(RequestTraceContext.MDC_KEY, TRACE));
+                    .allSatisfy(line ->
+                            assertThat(line.getMDCPropertyMap()).containsEntry(RequestTraceContext.MDC_KEY, TRACE));
             for (int i = 0; i < appended.size(); i++) {
                 assertThat(lines.list.get(i).getFormattedMessage())
                         .isEqualTo("Leaf " + appended.get(i).index() + " is record "
@@ -91,7 +92,8 @@ class RequestTracingTest {
         RequestTraceContext.end();
         byte[] untraced = CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), claim), 1);
         for (byte[] request : List.of(traced, untraced)) {
-            CompletableFuture.runAsync(() -> RequestTraceContext.runWith(CommandCodec.decodeRequest(request).trace(), () -> seen.add(RequestTraceContext.current())))
+            CompletableFuture.runAsync(() -> RequestTraceContext.runWith(
+                            CommandCodec.decodeRequest(request).trace(), () -> seen.add(RequestTraceContext.current())))
                     .join();
         }
         assertThat(seen).containsExactly(Optional.of(TRACE), Optional.empty());

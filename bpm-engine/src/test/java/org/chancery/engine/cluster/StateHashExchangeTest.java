@@ -37,7 +37,8 @@ class StateHashExchangeTest {
         StateHashExchange leader = node("voter-1", state(5, "x"), state(9, "a"), state(12, "b"));
         StateHashExchange standby = node("voter-2", state(5, "y"), state(9, "a"), state(10, "c"));
         assertThat(standby.compareWithLeader()).isEmpty();
-        assertThat(standby.recentResults()).containsExactly(Map.entry("voter-1", new PeerComparison(9, NOW, List.of())));
+        assertThat(standby.recentResults())
+                .containsExactly(Map.entry("voter-1", new PeerComparison(9, NOW, List.of())));
         assertThat(leader.recentResults()).containsExactly(Map.entry("voter-2", new PeerComparison(9, NOW, List.of())));
         assertThat(leader.compareWithLeader()).as("whoever leads asks nobody").isEmpty();
     }

@@ -45,11 +45,15 @@ class BpmnConstructConformanceTest {
     }
 
     private static void verifyConstruct(BpmnConstructExample construct) throws IOException {
-        construct.calls().ifPresent(called -> fixture.deploy("called.bpmn", ProcessModelBuilder.of("called", "", called)));
-        fixture.deploy(construct.name() + ".bpmn", ProcessModelBuilder.of(construct.name(), construct.facts(), construct.sketch()));
+        construct
+                .calls()
+                .ifPresent(called -> fixture.deploy("called.bpmn", ProcessModelBuilder.of("called", "", called)));
+        fixture.deploy(
+                construct.name() + ".bpmn",
+                ProcessModelBuilder.of(construct.name(), construct.facts(), construct.sketch()));
         List<Leaf> before = fixture.leaves();
-        List<Leaf> made =
-                fixture.run(construct.name(), construct.given(), construct.actions().toArray(String[]::new));
+        List<Leaf> made = fixture.run(
+                construct.name(), construct.given(), construct.actions().toArray(String[]::new));
         CaseConformance honest = checkLastCase(fixture, before, new RecordForger(made).toBytes());
         assertThat(honest.findings()).isEmpty();
         assertThat(honest.verdict()).isEqualTo(CaseConformance.Verdict.LAWFUL);
@@ -69,12 +73,19 @@ class BpmnConstructConformanceTest {
     }
 
     /** Checks the log and returns the result for the last case. */
-    static CaseConformance checkLastCase(ScriptedEngineFixture fixture, List<Leaf> before, List<byte[]> records, byte[]... forged) {
-        return read(fixture, before, records, () -> Instant.MAX, forged).allResults().getLast();
+    static CaseConformance checkLastCase(
+            ScriptedEngineFixture fixture, List<Leaf> before, List<byte[]> records, byte[]... forged) {
+        return read(fixture, before, records, () -> Instant.MAX, forged)
+                .allResults()
+                .getLast();
     }
 
     private static LedgerConformance read(
-            ScriptedEngineFixture fixture, List<Leaf> before, List<byte[]> records, InstantSource clock, byte[]... forged) {
+            ScriptedEngineFixture fixture,
+            List<Leaf> before,
+            List<byte[]> records,
+            InstantSource clock,
+            byte[]... forged) {
         Map<String, byte[]> texts = new HashMap<>();
         fixture.files().forEach(file -> texts.put(VerifiedModelCache.hash(file), file));
         List.of(forged).forEach(file -> texts.put(VerifiedModelCache.hash(file), file));
@@ -97,7 +108,8 @@ class BpmnConstructConformanceTest {
                 a -> e
                 """));
         List<Leaf> before = fixture.leaves();
-        CaseConformance deleted = checkLastCase(fixture, before, new RecordForger(fixture.run("deleted", Map.of(), "delete")).toBytes());
+        CaseConformance deleted =
+                checkLastCase(fixture, before, new RecordForger(fixture.run("deleted", Map.of(), "delete")).toBytes());
         assertThat(deleted.deviations())
                 .extracting(finding -> finding.code() + " " + finding.element())
                 .containsExactly("stopped-from-outside deleted");
@@ -116,7 +128,8 @@ class BpmnConstructConformanceTest {
                 g => e2
                 """));
         List<Leaf> before = fixture.leaves();
-        CaseConformance result = checkLastCase(fixture, before, new RecordForger(fixture.run("sealed", Map.of("x", 3))).toBytes());
+        CaseConformance result =
+                checkLastCase(fixture, before, new RecordForger(fixture.run("sealed", Map.of("x", 3))).toBytes());
         assertThat(result.verdict()).isEqualTo(CaseConformance.Verdict.NOT_JUDGED);
         assertThat(result.unchecked()).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo("withheld");
@@ -176,14 +189,17 @@ class BpmnConstructConformanceTest {
                 t -> e
                 """));
         List<Leaf> before = fixture.leaves();
-        CaseConformance idle = checkLastCase(fixture, before, new RecordForger(fixture.run("idle", Map.of())).toBytes());
+        CaseConformance idle =
+                checkLastCase(fixture, before, new RecordForger(fixture.run("idle", Map.of())).toBytes());
         assertThat(idle.omissions()).extracting(CheckerFinding::code).containsExactly("no-clock");
         assertThat(idle.deviations()).isEmpty();
         before = fixture.leaves();
         RecordForger clocked = new RecordForger(fixture.run("clocked", Map.of()));
-        assertThat(checkLastCase(fixture, before, clocked.toBytes()).omissions()).isEmpty();
+        assertThat(checkLastCase(fixture, before, clocked.toBytes()).omissions())
+                .isEmpty();
         List<byte[]> later = new ArrayList<>(clocked.toBytes());
-        later.add(RecordForger.atTime(before.getFirst().publicPart(), Instant.now().plus(Duration.ofHours(2))));
+        later.add(RecordForger.atTime(
+                before.getFirst().publicPart(), Instant.now().plus(Duration.ofHours(2))));
         CaseConformance overdue = checkLastCase(fixture, before, later);
         assertThat(overdue.omissions()).singleElement().satisfies(omission -> {
             assertThat(omission.code()).isEqualTo("overdue");
@@ -213,7 +229,9 @@ class BpmnConstructConformanceTest {
                 """));
         List<Leaf> before = fixture.leaves();
         List<Leaf> made = fixture.run("rated", Map.of("x", 7, "y", true));
-        assertThat(checkLastCase(fixture, before, new RecordForger(made).toBytes()).findings()).isEmpty();
+        assertThat(checkLastCase(fixture, before, new RecordForger(made).toBytes())
+                        .findings())
+                .isEmpty();
 
         byte[] forged = table.replace("<text>30</text>", "<text>31</text>").getBytes(StandardCharsets.UTF_8);
         RecordForger forger = new RecordForger(made);

@@ -33,8 +33,8 @@ record BpmnConstructExample(
 
     static List<BpmnConstructExample> all() throws IOException {
         List<BpmnConstructExample> all = new ArrayList<>();
-        try (BufferedReader in = new BufferedReader(
-                new InputStreamReader(BpmnConstructExample.class.getResourceAsStream("constructs.txt"), StandardCharsets.UTF_8))) {
+        try (BufferedReader in = new BufferedReader(new InputStreamReader(
+                BpmnConstructExample.class.getResourceAsStream("constructs.txt"), StandardCharsets.UTF_8))) {
             Parser parser = null;
             for (String line : in.lines().toList()) {
                 if (line.startsWith("== ")) {

@@ -37,9 +37,15 @@ class CaseCertificateTest {
     @Test
     void listsDeviationsAndUncheckedSteps() {
         CheckerFinding deviation = new CheckerFinding(
-                CheckerFinding.Kind.DEVIATION, "case", 7, 2, "decided", "wrong-flow", Map.of("taken", "a", "expected", "b"));
-        CheckerFinding unchecked =
-                new CheckerFinding(CheckerFinding.Kind.NOT_JUDGED, "case", 6, 1, "check", "withheld", Map.of("facts", "x"));
+                CheckerFinding.Kind.DEVIATION,
+                "case",
+                7,
+                2,
+                "decided",
+                "wrong-flow",
+                Map.of("taken", "a", "expected", "b"));
+        CheckerFinding unchecked = new CheckerFinding(
+                CheckerFinding.Kind.NOT_JUDGED, "case", 6, 1, "check", "withheld", Map.of("facts", "x"));
         assertThat(statement(List.of(unchecked))).contains("\"verdict\":\"not-judged\"");
         assertThat(statement(List.of(unchecked, deviation)))
                 .contains(

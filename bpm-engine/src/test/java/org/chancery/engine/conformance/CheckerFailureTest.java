@@ -142,8 +142,8 @@ class CheckerFailureTest {
         Map<String, byte[]> texts = new HashMap<>();
         fixture.files().forEach(file -> texts.put(VerifiedModelCache.hash(file), file));
         String rates = VerifiedModelCache.hash(RATES.getBytes(StandardCharsets.UTF_8));
-        ModelFileSource some =
-                hash -> hash.equals(rates) && !available.get() ? Optional.empty() : Optional.ofNullable(texts.get(hash));
+        ModelFileSource some = hash ->
+                hash.equals(rates) && !available.get() ? Optional.empty() : Optional.ofNullable(texts.get(hash));
         BpmnConformanceChecker checker = new BpmnConformanceChecker(some);
         assertThat(checkAll(checker))
                 .hasSize(2)

@@ -112,7 +112,9 @@ class CheckerFindingFormatterTest {
                 "register",
                 "other-holder",
                 Map.of("holder", "k1", "holderOrg", "amr", "actor", "k2", "actorOrg", "tax"));
-        assertThat(new CheckerFindingFormatter(Locale.ENGLISH).toMessage(finding).parts())
+        assertThat(new CheckerFindingFormatter(Locale.ENGLISH)
+                        .toMessage(finding)
+                        .parts())
                 .containsExactly(
                         new Term(Kind.ELEMENT, "register", ""),
                         new Text(" was completed by "),
@@ -152,7 +154,8 @@ class CheckerFindingFormatterTest {
                         new Term(Kind.FINDING, "skipped", ""),
                         new Term(Kind.OFFICER, "audit AUDITOR", ""),
                         new Term(Kind.OFFICER, "amr ADMINISTRATOR", ""));
-        org.chancery.ledger.FindingMessages chinese = new org.chancery.ledger.FindingMessages(Locale.SIMPLIFIED_CHINESE);
+        org.chancery.ledger.FindingMessages chinese =
+                new org.chancery.ledger.FindingMessages(Locale.SIMPLIFIED_CHINESE);
         assertThat(chinese.title("skipped")).contains("跳过步骤");
         assertThat(chinese.title("no-such-code")).isEmpty();
         assertThat(chinese.of("what.skipped", "", Map.of())).as("no finding").isEmpty();
@@ -162,7 +165,13 @@ class CheckerFindingFormatterTest {
     @Test
     void noValueIsReadAsPartOfTheSentence() {
         CheckerFinding finding = new CheckerFinding(
-                CheckerFinding.Kind.DEVIATION, "case", 7, 0, "{told}", "fact-changed", Map.of("fact", "{used}", "told", "1"));
+                CheckerFinding.Kind.DEVIATION,
+                "case",
+                7,
+                0,
+                "{told}",
+                "fact-changed",
+                Map.of("fact", "{used}", "told", "1"));
         assertThat(new CheckerFindingFormatter(Locale.ENGLISH).format(finding))
                 .isEqualTo("{told} used {used} = {used}, although it was recorded as 1.");
     }

@@ -90,7 +90,8 @@ class DecisionChainsTest {
         assertThat(Stream.of("risk", "base").map(name -> inputs.get(name).asInt()))
                 .as("what the engine does")
                 .isEqualTo(x == 7 ? List.of(30, 7) : List.of(25, 3));
-        assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes()).findings())
+        assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes())
+                        .findings())
                 .isEmpty();
     }
 
@@ -101,7 +102,8 @@ class DecisionChainsTest {
         assertThat(made.decisions())
                 .extracting(recorded -> recorded.get("key").asText())
                 .containsExactly("base", "risk", "fee", "base", "risk", "fee");
-        assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes()).findings())
+        assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes())
+                        .findings())
                 .isEmpty();
         ArrayNode recorded = (ArrayNode) made.records().getLast().get("transitions");
         for (int at = recorded.size() - 1; at >= 0; at--) {
@@ -110,7 +112,8 @@ class DecisionChainsTest {
                 break;
             }
         }
-        assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes()).deviations())
+        assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes())
+                        .deviations())
                 .filteredOn(finding -> finding.code().equals("decision-missing"))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.details()).containsEntry("decision", "risk"));

@@ -15,8 +15,8 @@ class DeviationMarkTest {
     private final ReplayedCaseState state = new ReplayedCaseState();
 
     private CheckerFinding deviation(int step, String input) {
-        CheckerFinding found =
-                new CheckerFinding(CheckerFinding.Kind.DEVIATION, "c", 3, step, "Decide", "input-differs", Map.of("input", input));
+        CheckerFinding found = new CheckerFinding(
+                CheckerFinding.Kind.DEVIATION, "c", 3, step, "Decide", "input-differs", Map.of("input", input));
         findings.add(found);
         return found;
     }
@@ -28,7 +28,8 @@ class DeviationMarkTest {
                 + "\",\"of\":3,\"element\":\"Decide\",\"code\":\"input-differs\",\"role\":\"AUDITOR\",\"ground\":\""
                 + REASON + "\"" + (mark.isEmpty() ? "" : ",\"mark\":\"" + mark + "\"") + more + "}]}";
         PublicRecord read = PublicRecord.parse(leaf, record.getBytes(StandardCharsets.UTF_8));
-        new DeviationRecordChecker(state, findings, Long.MAX_VALUE).check(read.steps().getFirst());
+        new DeviationRecordChecker(state, findings, Long.MAX_VALUE)
+                .check(read.steps().getFirst());
     }
 
     private boolean isOpen(CheckerFinding deviation) {
@@ -54,7 +55,10 @@ class DeviationMarkTest {
         CheckerFinding one = deviation(0, "age");
         CheckerFinding other = deviation(0, "capital");
         CheckerFinding later = deviation(1, "age");
-        assertThat(one.fingerprint()).hasSize(43).isNotEqualTo(other.fingerprint()).isNotEqualTo(later.fingerprint());
+        assertThat(one.fingerprint())
+                .hasSize(43)
+                .isNotEqualTo(other.fingerprint())
+                .isNotEqualTo(later.fingerprint());
         checkStep(4, "deviation-proposed", "a", one.fingerprint(), "");
         checkStep(5, "deviation-recorded", "b", one.fingerprint(), ",\"proposal\":4");
         assertThat(isOpen(one)).isFalse();

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.chancery.engine.conformance.CaseConformance.Verdict;
+import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.ConformanceFinding;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,8 +71,9 @@ class DeviationRecordCheckerTest {
     /** The actor of the deviating entry may propose a reason but may not confirm it. */
     @Test
     void actorCannotConfirmTheirOwnDeviation() throws Exception {
-        String actor =
-                JSON.readTree(output.get((int) deviation.leaf())).at("/actor/key").asText();
+        String actor = JSON.readTree(output.get((int) deviation.leaf()))
+                .at("/actor/key")
+                .asText();
         assertThat(actor).isNotEmpty();
         long proposal = propose("admin", "ADMINISTRATOR");
         confirm(actor, "AUDITOR", proposal);

@@ -52,7 +52,8 @@ abstract class ErasureCheckerFixture {
                             "</camunda:properties>",
                             "<camunda:property name='retentionDays' value='10'/></camunda:properties>"));
             fixture.run("licence", Map.of(), "complete issue");
-            caseRecords = fixture.leaves().stream().map(leaf -> leaf.publicPart()).toList();
+            caseRecords =
+                    fixture.leaves().stream().map(leaf -> leaf.publicPart()).toList();
             files = fixture.files();
         }
         ObjectNode last = (ObjectNode) JSON.readTree(caseRecords.getLast());
@@ -69,7 +70,8 @@ abstract class ErasureCheckerFixture {
 
     @BeforeEach
     void setUpChecker() {
-        startChecker(hash -> files.stream().filter(one -> hashOf(one).equals(hash)).findFirst(), caseRecords);
+        startChecker(
+                hash -> files.stream().filter(one -> hashOf(one).equals(hash)).findFirst(), caseRecords);
         at = end.plus(Duration.ofDays(11));
     }
 

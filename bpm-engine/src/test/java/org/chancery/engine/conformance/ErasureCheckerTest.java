@@ -194,8 +194,10 @@ class ErasureCheckerTest extends ErasureCheckerFixture {
         confirmFromOtherCase(step -> step.put("erasure", "e3"));
         assertDeviations("erasure-held");
         findings.clear();
-        confirmFromOtherCase(step -> step.put("erasure", "e4").putArray("despite").add("RETENTION"));
-        confirmFromOtherCase(step -> step.put("erasure", "e5").putArray("despite").add("OPEN_CASE")); // the case has since ended
+        confirmFromOtherCase(
+                step -> step.put("erasure", "e4").putArray("despite").add("RETENTION"));
+        confirmFromOtherCase(
+                step -> step.put("erasure", "e5").putArray("despite").add("OPEN_CASE")); // the case has since ended
         assertThat(findings).isEmpty();
         restartWithOpenCase();
         confirmFromOtherCase(unchanged());

@@ -86,7 +86,11 @@ class EventTimingCheckerTest {
 
     private Optional<Duration> next(String timer, int times, Duration last) {
         ReplayScope scope = scope(timer);
-        return checker.nextDueDate(scope.model.node("t").orElseThrow(), START, scope, new EventOccurrences(times, START.plus(last)))
+        return checker.nextDueDate(
+                        scope.model.node("t").orElseThrow(),
+                        START,
+                        scope,
+                        new EventOccurrences(times, START.plus(last)))
                 .map(due -> Duration.between(START, due));
     }
 
@@ -132,7 +136,8 @@ class EventTimingCheckerTest {
         times.observe(10, Instant.parse("2099-01-01T00:00:00Z")); // postdated
         times.observe(11, now.plusSeconds(11));
         assertThat(times.correct(at(9, START, START)).timerStart()).isBetween(now.minus(RecordStep.MAX_TIME_SKEW), now);
-        assertThat(times.correct(at(11, now.plusSeconds(11), now.plusSeconds(11))).timerStart())
+        assertThat(times.correct(at(11, now.plusSeconds(11), now.plusSeconds(11)))
+                        .timerStart())
                 .as("neither lie moves what others say")
                 .isEqualTo(now.plusSeconds(11));
 

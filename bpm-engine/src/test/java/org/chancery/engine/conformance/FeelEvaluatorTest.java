@@ -71,7 +71,8 @@ class FeelEvaluatorTest {
         String listed = "[" + String.join(", ", Collections.nCopies(times, "x")) + "]";
         assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
             assertThat(countChainedEvaluations(joined, "ten letters")).isLessThan(15);
-            assertThat(countChainedEvaluations(multiplied, new BigDecimal("1e400"))).isLessThan(15);
+            assertThat(countChainedEvaluations(multiplied, new BigDecimal("1e400")))
+                    .isLessThan(15);
             assertThat(countChainedEvaluations(listed, BigDecimal.ONE)).isLessThan(15);
         });
     }

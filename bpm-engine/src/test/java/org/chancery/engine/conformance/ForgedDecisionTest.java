@@ -68,7 +68,8 @@ class ForgedDecisionTest {
                 + "</text></outputEntry></rule>";
     }
 
-    private static CaseConformance runAndCheck(String process, Map<String, Object> given, String forgery) throws IOException {
+    private static CaseConformance runAndCheck(String process, Map<String, Object> given, String forgery)
+            throws IOException {
         List<Leaf> before = fixture.leaves();
         RecordForger forger = new RecordForger(fixture.run(process, given));
         if (!forgery.isEmpty()) {

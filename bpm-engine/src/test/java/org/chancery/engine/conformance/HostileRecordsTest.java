@@ -84,7 +84,8 @@ class HostileRecordsTest {
         List<CheckerFinding> found = List.of();
         for (int leaf = 0; leaf < records.size(); leaf++) {
             assertThat(found).isEmpty();
-            String record = RECORD.formatted(records.get(leaf).replace("'x'", "'" + VerifiedModelCache.hash(bpmn) + "'"));
+            String record =
+                    RECORD.formatted(records.get(leaf).replace("'x'", "'" + VerifiedModelCache.hash(bpmn) + "'"));
             found = checker.read(leaf, record.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
         }
         assertThat(found).singleElement().satisfies(finding -> {

@@ -134,7 +134,8 @@ class InterventionCheckerTest {
                 "deep | complete a; modify cancel=x before=a; complete a; complete x; complete y | x | a",
                 "deep | complete a; modify cancel=p before=p; complete x; complete y | p | p"
             })
-    void modificationIsOneDeviation(String process, String actions, String cancelled, String started) throws IOException {
+    void modificationIsOneDeviation(String process, String actions, String cancelled, String started)
+            throws IOException {
         List<Leaf> before = fixture.leaves();
         RecordForger made = new RecordForger(fixture.run(process, Map.of(), actions.split("; ")));
         CaseConformance result = BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes());
@@ -147,7 +148,8 @@ class InterventionCheckerTest {
 
     private static CaseConformance checkModification(String role, Consumer<ObjectNode> forgery) throws IOException {
         List<Leaf> before = fixture.leaves();
-        RecordForger made = new RecordForger(fixture.run("line", Map.of(), "modify cancel=a before=b as=" + role, "complete b"));
+        RecordForger made =
+                new RecordForger(fixture.run("line", Map.of(), "modify cancel=a before=b as=" + role, "complete b"));
         change(made, "modified", forgery);
         return BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes());
     }
@@ -165,8 +167,8 @@ class InterventionCheckerTest {
     void liesAboutAModificationAreReported() throws IOException {
         assertThat(codes(checkModification("CLERK", json -> {}).deviations()))
                 .containsExactlyInAnyOrder("no-administrator line", "modified line");
-        assertThat(codes(
-                        checkModification("ADMINISTRATOR", json -> json.remove("before")).deviations()))
+        assertThat(codes(checkModification("ADMINISTRATOR", json -> json.remove("before"))
+                        .deviations()))
                 .containsExactlyInAnyOrder("modified line", "not-reached b");
         assertThat(codes(checkModification("ADMINISTRATOR", json -> json.remove("cancelled"))
                         .deviations()))
@@ -247,7 +249,8 @@ class InterventionCheckerTest {
         ObjectNode task = copyTransition(made, "started", "t");
         start.set("scope", task.get("scope"));
         insertAfter(made, "started", "pay", start, task);
-        assertThat(codes(BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes()).deviations()))
+        assertThat(codes(BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes())
+                        .deviations()))
                 .contains("modified paid", "not-reached ps");
     }
 
@@ -256,11 +259,13 @@ class InterventionCheckerTest {
         return runAcrossVersions(LINE, LONGER, process, actions);
     }
 
-    private static RecordForger runAcrossVersions(String from, String to, String process, String... actions) throws IOException {
+    private static RecordForger runAcrossVersions(String from, String to, String process, String... actions)
+            throws IOException {
         fixture.deploy("moving.bpmn", ProcessModelBuilder.of(process, "", from));
         RecordForger started = new RecordForger(fixture.run(process, Map.of(), actions[0]));
         fixture.deploy("moving.bpmn", ProcessModelBuilder.of(process, "", to));
-        started.records().addAll(new RecordForger(fixture.resume(Arrays.copyOfRange(actions, 1, actions.length))).records());
+        started.records()
+                .addAll(new RecordForger(fixture.resume(Arrays.copyOfRange(actions, 1, actions.length))).records());
         return started;
     }
 
@@ -276,7 +281,8 @@ class InterventionCheckerTest {
     @Test
     void migrationIsOneDeviationAndTheCaseContinuesUnderTheNewModel() throws IOException {
         List<Leaf> before = fixture.leaves();
-        RecordForger early = runMigration("early", "set n 1", "migrate early", "complete a", "complete c", "complete b2");
+        RecordForger early =
+                runMigration("early", "set n 1", "migrate early", "complete a", "complete c", "complete b2");
         CaseConformance result = check(before, early);
         assertThat(result.findings()).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo("migrated");
@@ -329,7 +335,8 @@ class InterventionCheckerTest {
                 t -> e2
                 """;
         List<Leaf> before = fixture.leaves();
-        RecordForger made = runAcrossVersions(timed, timed.replace("PT0S", "PT8H"), "timed", "set n 1", "migrate timed", "timer t");
+        RecordForger made =
+                runAcrossVersions(timed, timed.replace("PT0S", "PT8H"), "timed", "set n 1", "migrate timed", "timer t");
         CaseConformance result = check(before, made);
         assertThat(codes(result.findings())).containsExactly("migrated timed");
         assertThat(result.ended()).isPresent();
@@ -405,12 +412,14 @@ class InterventionCheckerTest {
         CaseConformance recorded = checker.result(deviated.caseName()).orElseThrow();
         assertThat(recorded.verdict()).isEqualTo(Verdict.RECORDED);
 
-        List<String> cases = checker.allResults().stream().map(CaseConformance::caseName).toList();
+        List<String> cases =
+                checker.allResults().stream().map(CaseConformance::caseName).toList();
         Random random = new Random(7);
         WitnessRestartFixture restarts = new WitnessRestartFixture(temp, log, library, cases, random);
         WitnessRestartFixture.Result expected = restarts.runWithoutRestarts();
         assertThat(expected.certificates().get(deviated.caseName())).containsEntry("verdict", "recorded");
-        assertThat(restarts.runWithRestarts("stopped", WitnessRestartFixture.StopMode.CLOSED, 1, random)).isEqualTo(expected);
+        assertThat(restarts.runWithRestarts("stopped", WitnessRestartFixture.StopMode.CLOSED, 1, random))
+                .isEqualTo(expected);
     }
 
     private static byte[] deviationRecord(String type, CheckerFinding deviation, long proposal) {

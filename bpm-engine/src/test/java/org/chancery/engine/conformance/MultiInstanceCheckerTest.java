@@ -43,7 +43,8 @@ class MultiInstanceCheckerTest {
                 .replace("isSequential='false'", "isSequential='false' " + (loop.startsWith("<") ? "" : loop));
         ProcessModel model =
                 ProcessModelParser.parse(text.getBytes(StandardCharsets.UTF_8)).get("p");
-        ReplayScope scope = new ReplayScope("", Optional.empty(), model.process(), false, model, new ModelRef("p", 1, "x"), NOW);
+        ReplayScope scope =
+                new ReplayScope("", Optional.empty(), model.process(), false, model, new ModelRef("p", 1, "x"), NOW);
         scope.facts.putAll(facts);
         ProcessNode node = model.node("a").orElseThrow();
         ReplayedActivity frame = new ReplayedActivity("f", node, scope, true, "", NOW);

@@ -62,7 +62,8 @@ class OmissionCheckerTest {
     /** @return the code and element of each omission after the given time has passed */
     private static List<String> omissions(List<Leaf> before, RecordForger made, Duration later) throws IOException {
         List<byte[]> records = new ArrayList<>(made.toBytes());
-        records.add(RecordForger.atTime(before.getFirst().publicPart(), Instant.now().plus(later)));
+        records.add(RecordForger.atTime(
+                before.getFirst().publicPart(), Instant.now().plus(later)));
         return BpmnConstructConformanceTest.checkLastCase(fixture, before, records).omissions().stream()
                 .map(omission -> (omission.code() + " " + omission.element()).strip())
                 .toList();
@@ -86,7 +87,8 @@ class OmissionCheckerTest {
     void recordedDeadlineCountsAsAClockUntilItPasses() throws IOException {
         List<Leaf> before = fixture.leaves();
         RecordForger forger = new RecordForger(fixture.run("idle", Map.of()));
-        ObjectNode deadlines = forger.records().getLast().withArray("transitions").addObject();
+        ObjectNode deadlines =
+                forger.records().getLast().withArray("transitions").addObject();
         deadlines.put("type", "deadlines");
         deadlines
                 .putObject("facts")

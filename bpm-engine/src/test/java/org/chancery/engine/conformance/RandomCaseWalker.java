@@ -15,10 +15,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
+import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.h2.H2ConnectionPool;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.recovery.GatedEngineFixture;
-import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.ledger.Leaf;
 import org.operaton.bpm.engine.ProcessEngineServices;
 import org.operaton.bpm.engine.externaltask.LockedExternalTask;
@@ -167,14 +167,16 @@ final class RandomCaseWalker implements AutoCloseable {
         }
     }
 
-    private List<Action> availableActions(Map<String, Object> values, Set<String> errors, Set<String> escalations, Random random) {
+    private List<Action> availableActions(
+            Map<String, Object> values, Set<String> errors, Set<String> escalations, Random random) {
         List<Action> actions = new ArrayList<>();
         for (Task task :
                 sorted(engine.getTaskService().createTaskQuery().active().list(), Task::getTaskDefinitionKey)) {
             actions.add(() -> complete(task, values));
             actions.add(() -> complete(task, values));
             errors.forEach(code -> actions.add(() -> engine.getTaskService().handleBpmnError(task.getId(), code)));
-            escalations.forEach(code -> actions.add(() -> engine.getTaskService().handleEscalation(task.getId(), code)));
+            escalations.forEach(
+                    code -> actions.add(() -> engine.getTaskService().handleEscalation(task.getId(), code)));
         }
         engine.getExternalTaskService().createExternalTaskQuery().notLocked().active().withRetriesLeft().list().stream()
                 .map(work -> work.getTopicName())
@@ -300,7 +302,8 @@ final class RandomCaseWalker implements AutoCloseable {
     }
 
     private void read() {
-        ledger.leaves(checker.next(), ledger.head().size()).forEach(leaf -> checker.read(checker.next(), leaf.publicPart()));
+        ledger.leaves(checker.next(), ledger.head().size())
+                .forEach(leaf -> checker.read(checker.next(), leaf.publicPart()));
     }
 
     /** Returns the checker's results for the cases started since the last call. */

@@ -34,11 +34,14 @@ class RandomWalksPropertyTest {
         int all = 0;
         try (RandomCaseWalker walker = new RandomCaseWalker()) {
             for (BpmnConstructExample construct : BpmnConstructExample.all()) {
-                construct.calls().ifPresent(called -> walker.deploy(file("called", ProcessModelBuilder.of("called", "", called))));
+                construct
+                        .calls()
+                        .ifPresent(
+                                called -> walker.deploy(file("called", ProcessModelBuilder.of("called", "", called))));
                 byte[] text = ProcessModelBuilder.of(construct.name(), construct.facts(), construct.sketch())
                         .getBytes(StandardCharsets.UTF_8);
-                String process = walker.deploy(Map.of(construct.name() + ".bpmn", text))
-                        .getFirst();
+                String process =
+                        walker.deploy(Map.of(construct.name() + ".bpmn", text)).getFirst();
                 AdaptedThirdPartyModel model = new AdaptedThirdPartyModel(text);
                 for (int i = 0; i < WALKS; i++) {
                     Map<String, Object> values = model.randomValues(random);
@@ -74,7 +77,8 @@ class RandomWalksPropertyTest {
         for (int leaf = 0; leaf < log.size(); leaf++) {
             plain.read(leaf, log.get(leaf));
         }
-        List<String> cases = plain.allResults().stream().map(CaseConformance::caseName).toList();
+        List<String> cases =
+                plain.allResults().stream().map(CaseConformance::caseName).toList();
         WitnessRestartFixture restarts = new WitnessRestartFixture(temp, log, some, cases, random);
         WitnessRestartFixture.Result expected = restarts.runWithoutRestarts();
         assertThat(expected.findings().getLast().lines()).hasSizeGreaterThan(5);

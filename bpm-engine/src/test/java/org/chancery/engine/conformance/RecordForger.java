@@ -80,8 +80,8 @@ final class RecordForger {
             case "fact" -> forEachTransition(element, at -> at.has("facts"), at -> putFact(at, words[2], words[3]));
             case "told" ->
                 transitions().stream()
-                        .filter(at ->
-                                hasValue(at, "type", "variable") && at.path("facts").has(words[1]))
+                        .filter(at -> hasValue(at, "type", "variable")
+                                && at.path("facts").has(words[1]))
                         .reduce((first, last) -> last)
                         .ifPresent(at -> putFact(at, words[1], words[2]));
             case "rename" -> forEachTransition(element, at -> true, at -> at.put("element", words[2]));
@@ -170,8 +170,12 @@ final class RecordForger {
                 .orElseThrow();
     }
 
-    private void forEachTransition(String element, Predicate<ObjectNode> which, java.util.function.Consumer<ObjectNode> change) {
-        transitions().stream().filter(at -> hasValue(at, "element", element)).filter(which).forEach(change);
+    private void forEachTransition(
+            String element, Predicate<ObjectNode> which, java.util.function.Consumer<ObjectNode> change) {
+        transitions().stream()
+                .filter(at -> hasValue(at, "element", element))
+                .filter(which)
+                .forEach(change);
     }
 
     private static void setFlows(ObjectNode at, String flows) {

@@ -52,11 +52,14 @@ class RecordOrderPropertyTest {
             List<Leaf> before = fixture.leaves();
             List<Leaf> made = fixture.run("chain", Map.of(), "complete a", "complete b", "complete d as=tax");
             List<byte[]> honest = new RecordForger(made).toBytes();
-            assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, honest).verdict()).isEqualTo(CaseConformance.Verdict.LAWFUL);
+            assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, honest)
+                            .verdict())
+                    .isEqualTo(CaseConformance.Verdict.LAWFUL);
             for (int run = 0; run < RUNS; run++) {
                 List<byte[]> other = run % 2 == 0 ? shuffle(honest, random) : swapTransitions(made, random);
                 if (!isSame(other, honest)) {
-                    assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, other).verdict())
+                    assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, other)
+                                    .verdict())
                             .as("seed %d run %d: %s", seed, run, text(other))
                             .isNotEqualTo(CaseConformance.Verdict.LAWFUL);
                 }

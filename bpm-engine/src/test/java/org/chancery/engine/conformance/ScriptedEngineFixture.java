@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
+import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.h2.H2ConnectionPool;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.recovery.GatedEngineFixture;
-import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.ledger.Leaf;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.migration.MigrationPlanBuilder;
@@ -117,7 +117,9 @@ final class ScriptedEngineFixture implements AutoCloseable {
             if (task.getAssignee() == null) {
                 node.engine
                         .getTaskService()
-                        .claim(task.getId(), ActorContext.current().orElseThrow().personId());
+                        .claim(
+                                task.getId(),
+                                ActorContext.current().orElseThrow().personId());
             }
             node.engine.getTaskService().complete(task.getId(), values);
         });

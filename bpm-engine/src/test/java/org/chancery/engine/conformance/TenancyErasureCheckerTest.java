@@ -15,7 +15,8 @@ class TenancyErasureCheckerTest {
     private static final String DECLINED = erasureRecord("erasure-declined", "");
     private static final String CONFIRMED = erasureRecord("erasure-confirmed", "'confirmedBy':'bo',");
     private static final String ERASED = erasureRecord("erased", "'confirmedBy':'bo','pending':[],");
-    private static final String ERASED_BUT_ON_ONE = erasureRecord("erased", "'confirmedBy':'bo','pending':['voter-3'],");
+    private static final String ERASED_BUT_ON_ONE =
+            erasureRecord("erased", "'confirmedBy':'bo','pending':['voter-3'],");
 
     @Test
     void confirmedErasureIsRecordedUntilAllVotersHavePurged() {

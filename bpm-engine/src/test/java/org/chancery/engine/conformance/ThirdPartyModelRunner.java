@@ -100,7 +100,8 @@ final class ThirdPartyModelRunner {
                         .toList();
         if (!findings.isEmpty()) {
             if (depth == 0) {
-                report.recordRejection(new TreeSet<>(findings.stream().map(Finding::code).toList()));
+                report.recordRejection(
+                        new TreeSet<>(findings.stream().map(Finding::code).toList()));
             }
             return List.of();
         }

@@ -90,7 +90,8 @@ class VersionBindingTest {
     }
 
     /** Work started before a deployment may be recorded shortly after it. Step timestamps cannot extend this period. */
-    private static void assertReportedAfterGracePeriod(List<Leaf> before, List<Leaf> made, String finding) throws IOException {
+    private static void assertReportedAfterGracePeriod(List<Leaf> before, List<Leaf> made, String finding)
+            throws IOException {
         Instant now = Instant.now();
         RecordForger soon = new RecordForger(made);
         soon.records().forEach(record -> RecordForger.setTime(record, now.plusSeconds(30)));
@@ -147,7 +148,8 @@ class VersionBindingTest {
             List<byte[]> records = new ArrayList<>(deployed.toBytes());
             records.addAll(Collections.nCopies(entries, between));
             records.addAll(later.toBytes());
-            assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, records).deviations())
+            assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, records)
+                            .deviations())
                     .as("after " + entries)
                     .extracting(finding -> finding.code() + " " + finding.element())
                     .isEqualTo(entries < LedgerTimeTracker.WINDOW_SIZE ? List.of() : List.of("other-decision d"));

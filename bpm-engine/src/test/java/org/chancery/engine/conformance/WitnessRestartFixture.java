@@ -61,7 +61,8 @@ final class WitnessRestartFixture {
             List<String> findings, Map<String, Map<String, Object>> certificates, Map<String, CaseConformance> cases) {}
 
     /** @param cases names of all cases in the log */
-    WitnessRestartFixture(Path directory, List<byte[]> entries, ModelFileSource texts, List<String> cases, Random random) {
+    WitnessRestartFixture(
+            Path directory, List<byte[]> entries, ModelFileSource texts, List<String> cases, Random random) {
         this.directory = directory;
         this.log = new InMemoryLogView(entries);
         this.texts = texts;
@@ -115,7 +116,8 @@ final class WitnessRestartFixture {
 
         private void open() {
             Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
-            witness = Witness.open(witnessDirectory, "w.example", List.of(new VerifierKey(ORIGIN, new byte[32])), clock);
+            witness =
+                    Witness.open(witnessDirectory, "w.example", List.of(new VerifierKey(ORIGIN, new byte[32])), clock);
             attestor = witness.createAttestor(ORIGIN, () -> checker = new BpmnConformanceChecker(texts, cachedCases));
         }
 

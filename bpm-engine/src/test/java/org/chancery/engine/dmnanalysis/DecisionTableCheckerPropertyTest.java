@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.camunda.feel.api.FeelEngineApi;
 import org.camunda.feel.api.FeelEngineBuilder;
-import org.chancery.engine.ModelCheckService.Result;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ModelCheckService.Result;
 import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.dmn.engine.DmnDecision;
@@ -78,7 +78,9 @@ class DecisionTableCheckerPropertyTest {
         String file = DecisionTableBuilder.table("FIRST", "v;boolean | result", List.of("not(true)|1"));
         assertThat(ENGINE.evaluateDecisionTable(parse(file), Map.of("v", false)))
                 .isEmpty();
-        assertThat(DecisionTableBuilder.check(file).errors()).extracting(Finding::code).containsExactly("table.misread");
+        assertThat(DecisionTableBuilder.check(file).errors())
+                .extracting(Finding::code)
+                .containsExactly("table.misread");
     }
 
     private static final class RandomTable {
@@ -102,7 +104,8 @@ class DecisionTableCheckerPropertyTest {
                             .collect(Collectors.joining())
                     + "result;integer";
             for (int rows = 2 + random.nextInt(4); rows > 0; rows--) {
-                conditions.add(types.stream().map(type -> randomCell(type) + "|").collect(Collectors.joining()));
+                conditions.add(
+                        types.stream().map(type -> randomCell(type) + "|").collect(Collectors.joining()));
                 results.add(random.nextInt(2));
             }
             numbering = parse(DecisionTableBuilder.table(
@@ -152,7 +155,10 @@ class DecisionTableCheckerPropertyTest {
             Map<String, Object> input = new HashMap<>();
             ((Map<?, ?>) FEEL.evaluateExpression(context, Map.of()).result())
                     .forEach((name, value) -> input.put(name.toString(), value));
-            assertThat(finding.code().equals("table.gap") ? matchingRows(input).isEmpty() : violatesHitPolicy(real, input))
+            assertThat(
+                            finding.code().equals("table.gap")
+                                    ? matchingRows(input).isEmpty()
+                                    : violatesHitPolicy(real, input))
                     .as("%s; %s", finding, description)
                     .isTrue();
         }
@@ -222,7 +228,9 @@ class DecisionTableCheckerPropertyTest {
                     .limit(1 + random.nextInt(2))
                     .collect(Collectors.joining(","));
             String cell = random.nextInt(4) == 0 ? "not(" + tests + ")" : tests;
-            return cell.matches("true,.*|not\\((.*,)?true[,)].*") ? randomCell(type) : cell; // rejected: see the next test
+            return cell.matches("true,.*|not\\((.*,)?true[,)].*")
+                    ? randomCell(type)
+                    : cell; // rejected: see the next test
         }
 
         private String randomUnaryTest(Type type) {

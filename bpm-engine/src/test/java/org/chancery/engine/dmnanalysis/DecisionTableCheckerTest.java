@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.engine.ModelCheckService.Result;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ModelCheckService.Result;
 import org.junit.jupiter.api.Test;
 
 class DecisionTableCheckerTest {
@@ -132,8 +132,10 @@ class DecisionTableCheckerTest {
 
     @Test
     void requirementsLeadSomewhereAndNeverBack() {
-        String file =
-                DecisionTableBuilder.file(decisionRequiring("a", "b") + decisionRequiring("b", "a") + decisionRequiring("c", "a") + decisionRequiring("d", "gone"));
+        String file = DecisionTableBuilder.file(decisionRequiring("a", "b")
+                + decisionRequiring("b", "a")
+                + decisionRequiring("c", "a")
+                + decisionRequiring("d", "gone"));
         assertThat(codes(DecisionTableBuilder.check(file)))
                 .containsExactly("error a table.circle", "error b table.circle", "error d table.requirement");
     }

@@ -16,7 +16,8 @@ class UploadTypeDetectorTest {
 
     @Test
     void archiveIsWhatItsDirectorySays() throws IOException {
-        assertThat(UploadTypeDetector.detect(zip("OFD.xml", "Doc_0/Document.xml"))).contains(Type.OFD);
+        assertThat(UploadTypeDetector.detect(zip("OFD.xml", "Doc_0/Document.xml")))
+                .contains(Type.OFD);
         assertThat(UploadTypeDetector.detect(zip("[Content_Types].xml", "word/document.xml")))
                 .contains(Type.DOCX);
         assertThat(UploadTypeDetector.detect(zip("xl/workbook.xml"))).contains(Type.XLSX);
@@ -35,16 +36,20 @@ class UploadTypeDetectorTest {
 
     @Test
     void picturesAreKnownByTheirFirstBytes() {
-        assertThat(UploadTypeDetector.detect(HexFormat.of().parseHex("89504e470d0a1a0a00"))).contains(Type.PNG);
-        assertThat(UploadTypeDetector.detect(HexFormat.of().parseHex("ffd8ffe0"))).contains(Type.JPEG);
+        assertThat(UploadTypeDetector.detect(HexFormat.of().parseHex("89504e470d0a1a0a00")))
+                .contains(Type.PNG);
+        assertThat(UploadTypeDetector.detect(HexFormat.of().parseHex("ffd8ffe0")))
+                .contains(Type.JPEG);
         assertThat(UploadTypeDetector.detect("<svg onload=''/>".getBytes(StandardCharsets.UTF_8)))
                 .isEmpty();
     }
 
     @Test
     void nameHidesNothingAndEndsAsItsContentSays() {
-        assertThat(UploadTypeDetector.sanitizeName("../../住所证明.JPEG", Type.JPEG)).isEqualTo("住所证明.jpg");
-        assertThat(UploadTypeDetector.sanitizeName("a\u202efdp.exe\r\n", Type.PDF)).isEqualTo("afdp.exe.pdf");
+        assertThat(UploadTypeDetector.sanitizeName("../../住所证明.JPEG", Type.JPEG))
+                .isEqualTo("住所证明.jpg");
+        assertThat(UploadTypeDetector.sanitizeName("a\u202efdp.exe\r\n", Type.PDF))
+                .isEqualTo("afdp.exe.pdf");
         assertThat(UploadTypeDetector.sanitizeName("", Type.PNG)).isEqualTo("_.png");
         assertThat(UploadTypeDetector.sanitizeName("𠀀".repeat(500), Type.PNG)).isEqualTo("𠀀".repeat(120) + ".png");
     }

@@ -6,15 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
-import org.chancery.engine.UploadQuota;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.UploadQuota;
 import org.junit.jupiter.api.Test;
 
 class WriteRateLimiterTest {
 
     private Instant now = Instant.parse("2026-12-28T01:00:00Z");
     private final InstantSource time = () -> now;
-    private final WriteRateLimiter limiter = new WriteRateLimiter(time.withZone(ZoneOffset.UTC), UploadQuota.DEFAULT.draftsPerHour());
+    private final WriteRateLimiter limiter =
+            new WriteRateLimiter(time.withZone(ZoneOffset.UTC), UploadQuota.DEFAULT.draftsPerHour());
 
     @Test
     void browserThatSavesTwoPagesAsOftenAsItCanIsNeverRejected() {

@@ -198,7 +198,8 @@ class FormInputValidatorTest {
         assertThat(form.fields()).extracting(FormField::subject).containsExactly("legalRep", "applicant", "each");
         assertThat(form.fields()).extracting(FormField::isPersonList).containsExactly(false, false, true);
         assertThatThrownBy(() -> input.validate(
-                        form, Map.of("holders", Collections.nCopies(FormInputValidator.MAX_PERSONS + 1, Map.of("id", "1")))))
+                        form,
+                        Map.of("holders", Collections.nCopies(FormInputValidator.MAX_PERSONS + 1, Map.of("id", "1")))))
                 .isInstanceOfSatisfying(
                         InvalidInput.class,
                         rejection -> assertThat(rejection.problems())
@@ -311,7 +312,8 @@ class FormInputValidatorTest {
                         rejection -> assertThat(rejection.problems())
                                 .extracting(Problem::code)
                                 .containsExactly("field.pattern"));
-        String slow = "b".repeat(FormInputValidator.MAX_TEXT_LENGTH - 3) + " b@"; // the matcher rescans from every character
+        String slow =
+                "b".repeat(FormInputValidator.MAX_TEXT_LENGTH - 3) + " b@"; // the matcher rescans from every character
         assertThat(input.validate(form, Map.of("company", "Tianshan", "postcode", slow)))
                 .containsEntry("postcode", slow);
     }

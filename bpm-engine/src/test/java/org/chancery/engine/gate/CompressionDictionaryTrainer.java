@@ -31,7 +31,8 @@ public final class CompressionDictionaryTrainer {
                 Leaf leaf = ledger.leaf(i);
                 if (leaf.privatePart().length > 0) {
                     byte[] part = ledger.cipher().decrypt(leaf.id(), leaf.privatePart());
-                    samples.add(PrivatePartCompression.decompress(part[0], Arrays.copyOfRange(part, HEADER, part.length)));
+                    samples.add(
+                            PrivatePartCompression.decompress(part[0], Arrays.copyOfRange(part, HEADER, part.length)));
                 }
             }
         }

@@ -27,7 +27,8 @@ class EngineClockInterceptorTest {
     /** Otherwise a timer that fires on Thursday is recorded on Monday, and the checker reports it as too early. */
     @Test
     void overtakenCommandDoesNotTurnTheClockBack() {
-        EngineClockInterceptor engine = new EngineClockInterceptor(((InstantSource) this::readClock).withZone(ZoneOffset.UTC));
+        EngineClockInterceptor engine =
+                new EngineClockInterceptor(((InstantSource) this::readClock).withZone(ZoneOffset.UTC));
         engine.setNext(new CommandInterceptor() {
             @Override
             public <T> T execute(Command<T> command) {

@@ -33,20 +33,23 @@ class ExpressionVariableScannerTest {
                 "plain | plain",
             })
     void everyVariableIsFoundAndNothingElse(String expression, String names) {
-        assertThat(ExpressionVariableScanner.scan(List.of(expression.replace("\\n", "\n")))).containsExactlyInAnyOrder(names.split(","));
+        assertThat(ExpressionVariableScanner.scan(List.of(expression.replace("\\n", "\n"))))
+                .containsExactlyInAnyOrder(names.split(","));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"\"general\"", "< 40", "[40..70)", "true", "not(\"a\", \"b\")", "1, 2", "open", "open = true"})
     void literalOrAPublicFactIsPublic(String expression) {
-        assertThat(ExpressionVariableScanner.isPublic(expression, Set.of("open"))).isTrue();
+        assertThat(ExpressionVariableScanner.isPublic(expression, Set.of("open")))
+                .isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "// open", "read()", "> read()", "open and barred", "${true}", "`open x`"})
     void expressionWithOtherOrUnknownInputsIsNotPublic(String expression) {
-        assertThat(ExpressionVariableScanner.isPublic(expression, Set.of("open"))).isFalse();
+        assertThat(ExpressionVariableScanner.isPublic(expression, Set.of("open")))
+                .isFalse();
     }
 
     @Test

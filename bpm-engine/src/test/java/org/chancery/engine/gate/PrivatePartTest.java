@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.chancery.engine.h2.H2ConnectionPool;
-import org.chancery.engine.rowimage.RowImageWriter;
-import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.RowImageWriter;
 import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.Test;
@@ -77,7 +77,8 @@ class PrivatePartTest {
     @Test
     void damagedPartIsReadOrRejectedAndNothingElse() {
         byte[] encoded = part().encode(schema, NOW);
-        byte[] whole = PrivatePartCompression.decompress(PrivatePartCompression.FORMAT, Arrays.copyOfRange(encoded, HEADER, encoded.length));
+        byte[] whole = PrivatePartCompression.decompress(
+                PrivatePartCompression.FORMAT, Arrays.copyOfRange(encoded, HEADER, encoded.length));
         assertThat(PrivatePart.decode(pack(whole), schema).cases()).containsExactly("A-1", "A-2");
         Random random = new Random(7);
         int rejected = 0;
@@ -98,8 +99,11 @@ class PrivatePartTest {
     @Test
     void impossibleLengthsAreRejected() {
         for (long length : new long[] {-1, Long.MIN_VALUE, 1L << 32, Integer.MAX_VALUE}) {
-            byte[] plain =
-                    new RowImageWriter(NOW).writeVarint(0).writeString(null).writeVarint(length).toBytes();
+            byte[] plain = new RowImageWriter(NOW)
+                    .writeVarint(0)
+                    .writeString(null)
+                    .writeVarint(length)
+                    .toBytes();
             assertThatThrownBy(() -> PrivatePart.decode(pack(plain), schema))
                     .isInstanceOf(IllegalArgumentException.class);
         }
@@ -121,6 +125,7 @@ class PrivatePartTest {
     @Test
     void inputTooLargeToDecompressIsNotCompressed() {
         assertThat(PrivatePartCompression.compress(new byte[10], 10)).isNotEmpty();
-        assertThatThrownBy(() -> PrivatePartCompression.compress(new byte[11], 10)).isInstanceOf(LedgerException.TooLarge.class);
+        assertThatThrownBy(() -> PrivatePartCompression.compress(new byte[11], 10))
+                .isInstanceOf(LedgerException.TooLarge.class);
     }
 }

@@ -12,7 +12,8 @@ class SqlQueryClassifierTest {
         String words = " insert into x ";
         assertThat(SqlQueryClassifier.isReadOnly("select 'it''s" + words + "' from \"a\"\"b" + words + "\""))
                 .isTrue();
-        assertThat(SqlQueryClassifier.isReadOnly("select 'it''s' from (insert into x) y")).isFalse();
+        assertThat(SqlQueryClassifier.isReadOnly("select 'it''s' from (insert into x) y"))
+                .isFalse();
         assertThat(SqlQueryClassifier.isReadOnly("select '" + "''x".repeat(100_000) + words + "'"))
                 .isTrue();
         assertThat(SqlQueryClassifier.isReadOnly("select \"" + "\"\"x".repeat(100_000) + words + "\" from y"))

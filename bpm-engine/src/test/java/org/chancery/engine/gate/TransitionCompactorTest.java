@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 class TransitionCompactorTest {
 
     private static BusinessTransition activity(String type, String element, String instance) {
-        return new BusinessTransition(type, Instant.EPOCH).forCase("root").atElement(element).withInstance(instance);
+        return new BusinessTransition(type, Instant.EPOCH)
+                .forCase("root")
+                .atElement(element)
+                .withInstance(instance);
     }
 
     private static BusinessTransition activityAt(String type, String element, String instance, long millis) {
@@ -51,7 +54,8 @@ class TransitionCompactorTest {
 
     @Test
     void factsBelongToTheFlowsSource() {
-        List<BusinessTransition> compacted = TransitionCompactor.compact(List.of(activity("completed", "gateway", "1"), flow("f1", "gateway")));
+        List<BusinessTransition> compacted =
+                TransitionCompactor.compact(List.of(activity("completed", "gateway", "1"), flow("f1", "gateway")));
         assertThat(compacted)
                 .singleElement()
                 .satisfies(t -> assertThat(t.members())

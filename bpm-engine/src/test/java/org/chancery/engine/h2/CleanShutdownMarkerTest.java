@@ -90,7 +90,8 @@ class CleanShutdownMarkerTest {
         HikariDataSource database = openAndWrite();
         database.getConnection().createStatement().execute("insert into T values (1)");
         database.close();
-        assertThat(new CleanShutdownMarker(directory.resolve("engine.mv.db")).isClean()).isTrue();
+        assertThat(new CleanShutdownMarker(directory.resolve("engine.mv.db")).isClean())
+                .isTrue();
         try (HikariDataSource again = H2ConnectionPool.open(directory);
                 Connection connection = again.getConnection();
                 ResultSet rows = connection.createStatement().executeQuery("select A from T")) {

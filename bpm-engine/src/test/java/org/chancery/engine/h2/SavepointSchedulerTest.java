@@ -136,10 +136,13 @@ class SavepointSchedulerTest {
                 assertThat(database.savepoints().createSavepoint()).as(sql).isFalse();
             }
         }
-        try (Connection direct = DriverManager.getConnection(new H2Directory(temp.resolve("running")).url(), "sa", "")) {
+        try (Connection direct =
+                DriverManager.getConnection(new H2Directory(temp.resolve("running")).url(), "sa", "")) {
             direct.setAutoCommit(false);
             direct.createStatement().execute("insert into A values (1, '')");
-            assertThat(database.savepoints().createSavepoint()).as("beside the pool").isFalse();
+            assertThat(database.savepoints().createSavepoint())
+                    .as("beside the pool")
+                    .isFalse();
         }
         try (Connection reader = database.getConnection()) {
             reader.prepareStatement("select N from A").executeQuery();

@@ -14,10 +14,10 @@ import java.util.function.Predicate;
 import org.chancery.engine.InboxService.Condition;
 import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.Row;
+import org.chancery.engine.InboxService.Scope;
 import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.InboxService.Urgency;
 import org.chancery.engine.InboxService.Value;
-import org.chancery.engine.InboxService.Scope;
 import org.chancery.engine.TaskIdSet;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.identity.TaskAssignment;
@@ -51,13 +51,17 @@ class TaskIndexTest {
             queryTime = queryTime.plusMillis(round == 9 ? -3_000 : 500);
             assertMatchesReference(ALL, row -> true);
             for (Urgency urgency : Urgency.values()) {
-                assertMatchesReference(ALL.withScope(Scope.GROUPS, Optional.of(urgency)), row -> row.urgency() == urgency);
+                assertMatchesReference(
+                        ALL.withScope(Scope.GROUPS, Optional.of(urgency)), row -> row.urgency() == urgency);
             }
-            assertMatchesReference(ALL.withSearch("firm 77"), row -> row.task().title().contains("firm77"));
-            assertMatchesReference(ALL.withSearch("id-1234"), row -> row.task().id().equals("ID-1234"));
+            assertMatchesReference(
+                    ALL.withSearch("firm 77"), row -> row.task().title().contains("firm77"));
+            assertMatchesReference(
+                    ALL.withSearch("id-1234"), row -> row.task().id().equals("ID-1234"));
             for (int least : List.of(10, 90)) {
                 assertMatchesReference(
-                        ALL.withService("", "", List.of(new Condition("capital", Condition.Operator.AT_LEAST, "" + least))),
+                        ALL.withService(
+                                "", "", List.of(new Condition("capital", Condition.Operator.AT_LEAST, "" + least))),
                         row -> row.values().get("capital").number() >= least);
             }
         }
@@ -95,7 +99,8 @@ class TaskIndexTest {
         Optional<Instant> due =
                 Optional.of(NOW.plusSeconds(random.nextInt(100) - 3)).filter(any -> random.nextInt(9) > 0);
         IndexedTask open = new IndexedTask(
-                new UserTaskService.Task(id, step, "d", step, id, "permit", title, "amr", Optional.empty(), created, due),
+                new UserTaskService.Task(
+                        id, step, "d", step, id, "permit", title, "amr", Optional.empty(), created, due),
                 Optional.empty(),
                 new IndexedTask.Timing(due, due.map(by -> by.minusSeconds(10)), random.nextInt(9) == 0, false),
                 Map.of("capital", Value.of("" + random.nextInt(100))),

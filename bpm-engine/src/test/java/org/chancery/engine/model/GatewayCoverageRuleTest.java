@@ -23,7 +23,8 @@ class GatewayCoverageRuleTest {
     @Test
     void optionOfTheFormBeforeItThatNoFlowTakesIsRejected() {
         assertThat(uncoveredValues(CLERK, "", "a = \"yes\"", "a = \"no\"")).containsExactly("g later");
-        assertThat(uncoveredValues(CLERK, "", "${a == 'later'}", "${a == 'no'}")).containsExactly("g yes");
+        assertThat(uncoveredValues(CLERK, "", "${a == 'later'}", "${a == 'no'}"))
+                .containsExactly("g yes");
         assertThat(uncoveredValues(CLERK, "", "a = \"yes\"", "a in (\"no\", \"later\")"))
                 .isEmpty();
         assertThat(uncoveredValues(CLERK, "default='other'", "a = \"yes\"", "a = \"no\""))
@@ -43,7 +44,8 @@ class GatewayCoverageRuleTest {
     @Test
     void uncertainValuesProduceNoFinding() {
         assertThat(uncoveredValues(CLERK, "", "a = \"yes\"", "a != \"yes\"")).isEmpty();
-        assertThat(uncoveredValues(CLERK, "", "a = \"yes\"", "a in (\"no\", b)")).isEmpty();
+        assertThat(uncoveredValues(CLERK, "", "a = \"yes\"", "a in (\"no\", b)"))
+                .isEmpty();
         assertThat(uncoveredValues(CLERK, "", "b = \"yes\"", "b = \"no\"")).isEmpty();
         assertThat(uncoveredValues(mapping("lower case(b)"), "", "a = \"yes\"", "a = \"no\""))
                 .isEmpty();

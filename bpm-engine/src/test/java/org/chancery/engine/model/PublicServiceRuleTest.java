@@ -23,9 +23,11 @@ class PublicServiceRuleTest {
             Map.of(),
             Map.of(
                     "settles",
-                            ServiceTaskHandler.Effects.settingStatus(Status.GRANTED, Status.REFUSED).declareFor(NOTHING),
+                            ServiceTaskHandler.Effects.settingStatus(Status.GRANTED, Status.REFUSED)
+                                    .declareFor(NOTHING),
                     "maySettle",
-                            ServiceTaskHandler.Effects.settingStatus(Status.GRANTED, Status.OPEN).declareFor(NOTHING)));
+                            ServiceTaskHandler.Effects.settingStatus(Status.GRANTED, Status.OPEN)
+                                    .declareFor(NOTHING)));
 
     private static final String STEPS = """
             <startEvent id='start' camunda:formRef='f'/>

@@ -38,7 +38,8 @@ class ThirdPartyModelLintIT {
     void eachModelGetsAVerdict() throws IOException {
         Path directory = ThirdPartyModels.directory();
         try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.filter(ThirdPartyModelLintIT::isModel).sorted().toList()) {
+            for (Path file :
+                    files.filter(ThirdPartyModelLintIT::isModel).sorted().toList()) {
                 String name = directory.relativize(file).toString();
                 String set = directory.relativize(file).getName(0).toString();
                 String verdict = verdict(name, Files.readAllBytes(file));
@@ -73,7 +74,8 @@ class ThirdPartyModelLintIT {
     private String verdict(String name, byte[] content) {
         BpmnLinter lint;
         try {
-            lint = new BpmnLinter(name, ModelFile.read(name, toCamundaNamespace(content)).root());
+            lint = new BpmnLinter(
+                    name, ModelFile.read(name, toCamundaNamespace(content)).root());
         } catch (ModelFile.UnreadableModelException e) {
             return "no XML that is read";
         }

@@ -1,8 +1,8 @@
 package org.chancery.engine.modeldiff;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.modeldiff.DmnDiffTest.TABLE;
 import static org.chancery.engine.modeldiff.BpmnDiffTest.PROCESS;
+import static org.chancery.engine.modeldiff.DmnDiffTest.TABLE;
 
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,8 @@ class DisguisedChangesTest {
         assertNotCosmetic(ModelDiffFixture.of("f.form", FORM, "Grant", "@", "Refuse", "Grant", "@", "Refuse"));
         assertNotCosmetic(ModelDiffFixture.of("f.form", FORM, "Has debts", "Has no debts"));
         assertNotCosmetic(ModelDiffFixture.of("f.form", FORM, "if true", "if false"));
-        assertNotCosmetic(ModelDiffFixture.of("f.form", FORM, "true.\"}", "true.\"},{\"type\":\"text\",\"text\":\"Or not.\"}"));
+        assertNotCosmetic(
+                ModelDiffFixture.of("f.form", FORM, "true.\"}", "true.\"},{\"type\":\"text\",\"text\":\"Or not.\"}"));
     }
 
     @Test
@@ -43,7 +44,8 @@ class DisguisedChangesTest {
 
     @Test
     void ruleOfAFieldCannotBeTakenAwayBehindAMemberThatLooksLikeIt() {
-        assertNotCosmetic(ModelDiffFixture.of("f.form", FORM, "\"validate\":{\"required\":true}", "\"validate/validate.required\":true"));
+        assertNotCosmetic(ModelDiffFixture.of(
+                "f.form", FORM, "\"validate\":{\"required\":true}", "\"validate/validate.required\":true"));
         assertNotCosmetic(ModelDiffFixture.of("f.form", FORM, "true}", "true},\"validate\":{}"));
         assertNotCosmetic(ModelDiffFixture.of("f.form", FORM, "true}", "true},\"options\":[1]"));
     }
@@ -61,7 +63,8 @@ class DisguisedChangesTest {
                 PROCESS,
                 "<conditionExpression ",
                 "<conditionExpression xmlns='https://www.omg.org/spec/DMN/20191111/MODEL/' "));
-        assertNotCosmetic(ModelDiffFixture.of("q.dmn", TABLE, "id=\"d\"", "id='d' expressionLanguage='http://www.w3.org/1999/XPath'"));
+        assertNotCosmetic(ModelDiffFixture.of(
+                "q.dmn", TABLE, "id=\"d\"", "id='d' expressionLanguage='http://www.w3.org/1999/XPath'"));
     }
 
     @Test
@@ -87,7 +90,8 @@ class DisguisedChangesTest {
         String none = TABLE.replaceAll("(?s)<decision .*</decision>", "");
         assertThat(ModelDiffFixture.between(Map.of("q.dmn", none), Map.of("q.dmn", TABLE)))
                 .contains("CHANGES Row 1 of “Quota” is new. [when size: 1, then monthly: 10]");
-        assertThat(ModelDiffFixture.between(Map.of(), Map.of("q.dmn", "<"))).anyMatch(line -> line.contains("cannot be read"));
+        assertThat(ModelDiffFixture.between(Map.of(), Map.of("q.dmn", "<")))
+                .anyMatch(line -> line.contains("cannot be read"));
     }
 
     @Test
@@ -99,7 +103,8 @@ class DisguisedChangesTest {
                 .asString()
                 .contains("> 51", "or bribed");
         String condition = "<conditionExpression>true" + padding + " or bribed</conditionExpression>";
-        assertThat(ModelDiffFixture.of("p.bpmn", PROCESS, "\"refused\"/>", "\"refused\">" + condition + "</sequenceFlow>"))
+        assertThat(ModelDiffFixture.of(
+                        "p.bpmn", PROCESS, "\"refused\"/>", "\"refused\">" + condition + "</sequenceFlow>"))
                 .singleElement()
                 .asString()
                 .contains("or bribed");

@@ -63,7 +63,8 @@ class DmnDiffTest {
     void orderOfRowsCountsWhereTheHitPolicyReadsIt() {
         String moved = " “Quota”: row 3 was moved, and is row 1.";
         assertThat(diff(A + B + C, C + A + B)).containsExactly("CHANGES" + moved);
-        assertThat(ModelDiffFixture.of("q.dmn", ModelDiffFixture.applyEdits(TABLE, "FIRST", "UNIQUE"), A + B + C, C + A + B))
+        assertThat(ModelDiffFixture.of(
+                        "q.dmn", ModelDiffFixture.applyEdits(TABLE, "FIRST", "UNIQUE"), A + B + C, C + A + B))
                 .containsExactly("COSMETIC" + moved);
     }
 

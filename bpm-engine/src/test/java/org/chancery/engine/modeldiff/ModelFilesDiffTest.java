@@ -56,7 +56,8 @@ class ModelFilesDiffTest {
     void scenarioIsReportedByItsLines() {
         assertThat(ModelDiffFixture.of("a.scenario", "a\nb\nc\n", "b\n", "x\ny\n"))
                 .containsExactly("COSMETIC The scenario a.scenario was changed (lines removed: 1, new: 2).");
-        assertThat(ModelDiffFixture.of("a.scenario", "a\nb\n", "\n", " \r\n\r\n")).isEmpty();
+        assertThat(ModelDiffFixture.of("a.scenario", "a\nb\n", "\n", " \r\n\r\n"))
+                .isEmpty();
     }
 
     @Test
@@ -74,7 +75,8 @@ class ModelFilesDiffTest {
                 "element.check=Look {is}",
                 "p_zh_CN.properties",
                 "element.check=审核"));
-        Change change = ModelFilesDiff.between(before, before.with(Map.of("p.bpmn", ModelDiffFixture.applyEdits(PROCESS, "amr", "tax"))))
+        Change change = ModelFilesDiff.between(
+                        before, before.with(Map.of("p.bpmn", ModelDiffFixture.applyEdits(PROCESS, "amr", "tax"))))
                 .getFirst();
 
         ObjectMapper json = new ObjectMapper();
@@ -100,7 +102,8 @@ class ModelFilesDiffTest {
         String labels = IntStream.range(0, ModelFilesDiff.MAX_PER_SEVERITY + 7)
                 .mapToObj(i -> "field.f" + i + "=x\n")
                 .collect(Collectors.joining());
-        List<String> changes = ModelDiffFixture.between(Map.of("t.properties", ""), Map.of("t.properties", labels + "status.X=y"));
+        List<String> changes =
+                ModelDiffFixture.between(Map.of("t.properties", ""), Map.of("t.properties", labels + "status.X=y"));
         assertThat(changes).hasSize(ModelFilesDiff.MAX_PER_SEVERITY + 2);
         assertThat(changes.getFirst()).startsWith("CHANGES");
         assertThat(changes.getLast()).isEqualTo("COSMETIC Further changes of this weight are not listed: 7.");

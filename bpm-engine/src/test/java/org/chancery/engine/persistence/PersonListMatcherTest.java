@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
 import org.junit.jupiter.api.Test;
 
 /** Tests resubmitted person lists: a matched person keeps their key, and no key passes to another person. */
@@ -31,7 +31,8 @@ class PersonListMatcherTest {
     private static final String WANG = "{\"name\":\"王\",\"id\":\"2\",\"share\":50}";
     private static final String CHEN = "{\"name\":\"陈\",\"id\":\"3\",\"share\":50}";
 
-    private static SortedMap<Integer, String> match(SortedMap<Integer, Decrypted> stored, String... rows) throws Exception {
+    private static SortedMap<Integer, String> match(SortedMap<Integer, Decrypted> stored, String... rows)
+            throws Exception {
         ObjectMapper json = new ObjectMapper();
         List<JsonNode> read = new ArrayList<>();
         for (String row : rows) {

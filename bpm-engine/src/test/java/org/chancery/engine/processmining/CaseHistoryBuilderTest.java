@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.CaseHistory;
+import org.chancery.engine.CaseHistory.ActivityRun;
 import org.chancery.engine.CaseHistory.Kind;
 import org.chancery.engine.CaseHistory.Step;
-import org.chancery.engine.CaseHistory.ActivityRun;
 import org.chancery.engine.ProcessMiningService.Analysis;
 import org.junit.jupiter.api.Test;
 

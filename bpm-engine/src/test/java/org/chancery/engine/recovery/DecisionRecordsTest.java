@@ -119,7 +119,9 @@ class DecisionRecordsTest {
                                 + output("fee")
                                 + rule("r1", "true", "-", 1)),
                 "id='f2'");
-        assertThat(shape(runDecision(false))).isEqualTo(shape(runDecision(true))).doesNotContain("\"rules\":");
+        assertThat(shape(runDecision(false)))
+                .isEqualTo(shape(runDecision(true)))
+                .doesNotContain("\"rules\":");
     }
 
     @Test

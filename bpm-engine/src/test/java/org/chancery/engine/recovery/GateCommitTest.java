@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RecordId;
-import org.chancery.engine.gate.CommitRejectedException;
 import org.chancery.engine.fixtures.InMemoryLedger.Fault;
+import org.chancery.engine.gate.CommitRejectedException;
 import org.chancery.ledger.LedgerEntry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,7 +60,8 @@ class GateCommitTest extends SingleNodeFixture {
         Map<String, Map<String, String>> before = GatedEngineFixture.rows(node.database, node.gate);
         ledger.fail(Fault.NO_QUORUM, 1);
         assertThatThrownBy(() -> node.engine.getTaskService().complete(task()))
-                .satisfies(e -> assertThat(CommitRejectedException.findReason(e)).containsInstanceOf(EngineException.NoQuorum.class));
+                .satisfies(e -> assertThat(CommitRejectedException.findReason(e))
+                        .containsInstanceOf(EngineException.NoQuorum.class));
         awaitOpen();
         assertThat(GatedEngineFixture.rows(node.database, node.gate)).isEqualTo(before);
         node.engine.getTaskService().complete(task());
@@ -92,14 +93,15 @@ class GateCommitTest extends SingleNodeFixture {
         ledger.beforeCommit(entry -> {
             if (done.compareAndSet(false, true)) {
                 ledger.nextTerm();
-                String record = "{\"id\":\"" + RecordId.format(entry.id()) + "\",\"kind\":\"barrier\",\"node\":\"next\","
-                        + "\"term\":2,\"time\":\"2026-12-18T08:00:00Z\",\"transitions\":[],\"v\":3}";
+                String record =
+                        "{\"id\":\"" + RecordId.format(entry.id()) + "\",\"kind\":\"barrier\",\"node\":\"next\","
+                                + "\"term\":2,\"time\":\"2026-12-18T08:00:00Z\",\"transitions\":[],\"v\":3}";
                 ledger.append(new LedgerEntry(entry.id(), record.getBytes(StandardCharsets.UTF_8), new byte[0]), 2);
             }
         });
         assertThatThrownBy(() -> node.engine.getTaskService().complete(task))
-                .satisfies(e ->
-                        assertThat(CommitRejectedException.findReason(e)).containsInstanceOf(EngineException.UnknownOutcome.class));
+                .satisfies(e -> assertThat(CommitRejectedException.findReason(e))
+                        .containsInstanceOf(EngineException.UnknownOutcome.class));
         awaitOpen();
         assertThat(task()).isEqualTo(task);
         assertDatabaseMatchesLedger();
@@ -145,8 +147,8 @@ class GateCommitTest extends SingleNodeFixture {
         Map<String, Map<String, String>> before = GatedEngineFixture.rows(node.database, node.gate);
         for (String text : List.of("a\uD83D", "\uDE00b", "a\0b")) {
             assertThatThrownBy(() -> node.engine.getRuntimeService().setVariable(instance, "comment", text))
-                    .satisfies(e ->
-                            assertThat(CommitRejectedException.findReason(e)).containsInstanceOf(EngineException.InvalidInput.class));
+                    .satisfies(e -> assertThat(CommitRejectedException.findReason(e))
+                            .containsInstanceOf(EngineException.InvalidInput.class));
             try (Connection connection = node.gated.getConnection()) {
                 assertThatThrownBy(() -> connection.prepareStatement(
                                 "update ACT_RU_TASK set DESCRIPTION_ = '" + text + "' where ID_ = 'x'"))

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.chancery.engine.AuditReport;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EachDatabase;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.fixtures.InMemoryLedger.Fault;
 import org.chancery.engine.gate.CommitRejectedException;
 import org.chancery.engine.rowimage.RowImage;
-import org.chancery.engine.fixtures.InMemoryLedger.Fault;
 import org.chancery.ledger.LedgerEntry;
 import org.junit.jupiter.api.Test;
 
@@ -28,8 +28,8 @@ class GateReplayTest extends SingleNodeFixture {
         String task = task();
         ledger.fail(Fault.LOST_ANSWER, 1);
         assertThatThrownBy(() -> node.engine.getTaskService().complete(task))
-                .satisfies(e ->
-                        assertThat(CommitRejectedException.findReason(e)).containsInstanceOf(EngineException.UnknownOutcome.class));
+                .satisfies(e -> assertThat(CommitRejectedException.findReason(e))
+                        .containsInstanceOf(EngineException.UnknownOutcome.class));
         awaitOpen();
         assertThat(node.engine.getTaskService().createTaskQuery().taskId(task).count())
                 .isZero();
@@ -42,8 +42,8 @@ class GateReplayTest extends SingleNodeFixture {
         String task = task();
         ledger.fail(Fault.LOST_ANSWER_AND_ENTRY, 1);
         assertThatThrownBy(() -> node.engine.getTaskService().complete(task))
-                .satisfies(e ->
-                        assertThat(CommitRejectedException.findReason(e)).containsInstanceOf(EngineException.UnknownOutcome.class));
+                .satisfies(e -> assertThat(CommitRejectedException.findReason(e))
+                        .containsInstanceOf(EngineException.UnknownOutcome.class));
         awaitOpen();
         assertThat(node.engine.getTaskService().createTaskQuery().taskId(task).count())
                 .isEqualTo(1);

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.gate.ProcessEngineConfigurer;
-import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.gate.CommitFailpoints;
-import org.chancery.engine.gate.GatedDataSource;
-import org.chancery.engine.h2.H2ConnectionPool;
-import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.gate.GatedDataSource;
+import org.chancery.engine.gate.ProcessEngineConfigurer;
+import org.chancery.engine.h2.H2ConnectionPool;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.ledger.Ledger;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
@@ -47,7 +47,8 @@ public final class GatedEngineFixture implements AutoCloseable {
     }
 
     /** Creates a node with failpoints and additional tables. */
-    GatedEngineFixture(Ledger ledger, HikariDataSource database, List<String> moreTables, CommitFailpoints failpoints) throws Exception {
+    GatedEngineFixture(Ledger ledger, HikariDataSource database, List<String> moreTables, CommitFailpoints failpoints)
+            throws Exception {
         this(ledger, database, moreTables, Duration.ofSeconds(1), failpoints);
     }
 
@@ -56,11 +57,17 @@ public final class GatedEngineFixture implements AutoCloseable {
     }
 
     /** @param gracePeriod how long the ledger may be unwritable before the gate closes */
-    GatedEngineFixture(Ledger ledger, HikariDataSource database, List<String> moreTables, Duration gracePeriod) throws Exception {
+    GatedEngineFixture(Ledger ledger, HikariDataSource database, List<String> moreTables, Duration gracePeriod)
+            throws Exception {
         this(ledger, database, moreTables, gracePeriod, CommitFailpoints.NONE);
     }
 
-    private GatedEngineFixture(Ledger ledger, HikariDataSource database, List<String> moreTables, Duration gracePeriod, CommitFailpoints failpoints)
+    private GatedEngineFixture(
+            Ledger ledger,
+            HikariDataSource database,
+            List<String> moreTables,
+            Duration gracePeriod,
+            CommitFailpoints failpoints)
             throws Exception {
         this(ledger, database, moreTables, gracePeriod, failpoints, Clock.systemUTC());
     }
@@ -85,8 +92,8 @@ public final class GatedEngineFixture implements AutoCloseable {
         coordinator.start();
         coordinator.awaitServing(TIMEOUT_MILLIS);
         gated = new GatedDataSource(database, gate);
-        configuration =
-                ProcessEngineConfigurer.configure("test-" + count++, gated, clock, List.of(), Map.of(), Optional.of(gate));
+        configuration = ProcessEngineConfigurer.configure(
+                "test-" + count++, gated, clock, List.of(), Map.of(), Optional.of(gate));
         engine = configuration.buildProcessEngine();
         EngineCacheInvalidator caches = new EngineCacheInvalidator(configuration);
         gate.onRejection(caches::invalidateAll);
@@ -116,7 +123,8 @@ public final class GatedEngineFixture implements AutoCloseable {
     }
 
     /** Returns all rows of all gated tables as text, by table and key. */
-    public static Map<String, Map<String, String>> rows(HikariDataSource database, CommitGate gate) throws SQLException {
+    public static Map<String, Map<String, String>> rows(HikariDataSource database, CommitGate gate)
+            throws SQLException {
         Map<String, Map<String, String>> all = new TreeMap<>();
         try (Connection connection = database.getConnection()) {
             for (TableDefinition table : gate.schema().tables()) {

@@ -15,11 +15,11 @@ import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.chancery.engine.AuditReport.Difference;
 import org.chancery.engine.EachDatabase;
+import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.TableDefinition;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.LedgerEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,7 +42,8 @@ class IntegrityScanTest {
     @BeforeEach
     void start() throws Exception {
         System.out.println("IntegrityScanTest seed " + SEED);
-        node = new GatedEngineFixture(ledger, GatedEngineFixture.emptyDatabase(), RandomRowWriter.TABLES, this::onCommitStep);
+        node = new GatedEngineFixture(
+                ledger, GatedEngineFixture.emptyDatabase(), RandomRowWriter.TABLES, this::onCommitStep);
         try (Connection connection = node.database.getConnection()) {
             List<TableDefinition> marks = GatedSchema.loadMarkerTables(connection);
             connection.rollback();
@@ -72,7 +73,8 @@ class IntegrityScanTest {
     }
 
     private IntegrityScan scan() throws SQLException {
-        IntegrityScan scan = new IntegrityScan(new AlignedSnapshotReader(node.database, node.gate.appliedLeaves(), state), state);
+        IntegrityScan scan =
+                new IntegrityScan(new AlignedSnapshotReader(node.database, node.gate.appliedLeaves(), state), state);
         boolean more = true;
         while (more) {
             more = scan.next();
@@ -87,7 +89,8 @@ class IntegrityScanTest {
                 written.incrementAndGet();
             } catch (SQLException e) {
                 if (!String.valueOf(e.getSQLState()).startsWith("40")
-                        && !String.valueOf(e.getSQLState()).startsWith("HY")) { // deadlocks and lock timeouts are expected
+                        && !String.valueOf(e.getSQLState())
+                                .startsWith("HY")) { // deadlocks and lock timeouts are expected
                     failed.add(e);
                     return;
                 }

@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.chancery.engine.StateHash;
-import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.h2.H2ConnectionPool;
 import org.chancery.engine.rowimage.CanonicalRowCodec;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowSetHash;
 import org.chancery.engine.rowimage.TableDefinition;
-import org.chancery.engine.fixtures.InMemoryLedger;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.type.ByteArrayDataType;
@@ -38,7 +38,8 @@ class LedgerStateStoreTest {
     @TempDir
     private Path directory;
 
-    private LedgerStateStore state(HikariDataSource database, CommitGate gate, Optional<Path> file) throws SQLException {
+    private LedgerStateStore state(HikariDataSource database, CommitGate gate, Optional<Path> file)
+            throws SQLException {
         try (Connection connection = database.getConnection()) {
             List<TableDefinition> marks = GatedSchema.loadMarkerTables(connection);
             connection.rollback();
@@ -50,11 +51,13 @@ class LedgerStateStoreTest {
     private static StateHash hashRows(HikariDataSource database, CommitGate gate) throws SQLException {
         TreeMap<String, String> hashes = new TreeMap<>();
         try (Connection connection = database.getConnection()) {
-            List<TableDefinition> tables = new java.util.ArrayList<>(gate.schema().tables());
+            List<TableDefinition> tables =
+                    new java.util.ArrayList<>(gate.schema().tables());
             tables.addAll(GatedSchema.loadMarkerTables(connection));
             for (TableDefinition table : tables) {
                 RowSetHash hash = new RowSetHash();
-                TableScanner.read(connection, table, (key, values) -> hash.add(CanonicalRowCodec.encode(table, values)));
+                TableScanner.read(
+                        connection, table, (key, values) -> hash.add(CanonicalRowCodec.encode(table, values)));
                 if (!hash.equals(new RowSetHash())) {
                     hashes.put(
                             table.name(),
@@ -71,7 +74,8 @@ class LedgerStateStoreTest {
     void leaderStandbyAndLedgerHaveOneState(long seed) throws Exception {
         System.out.println("LedgerStateStoreTest seed " + seed);
         RandomRowWriter rows = new RandomRowWriter(new Random(seed));
-        try (GatedEngineFixture node = new GatedEngineFixture(ledger, H2ConnectionPool.inMemory(), RandomRowWriter.TABLES);
+        try (GatedEngineFixture node =
+                        new GatedEngineFixture(ledger, H2ConnectionPool.inMemory(), RandomRowWriter.TABLES);
                 HikariDataSource standby = H2ConnectionPool.inMemory()) {
             for (int i = 0; i < 150; i++) {
                 rows.runTransaction(node.gated);
@@ -95,7 +99,8 @@ class LedgerStateStoreTest {
     void continuesFromItsFileAndTrustsNoneThatWasAltered() throws Exception {
         Path file = directory.resolve("state.mv.db");
         RandomRowWriter rows = new RandomRowWriter(new Random(7));
-        try (GatedEngineFixture node = new GatedEngineFixture(ledger, H2ConnectionPool.inMemory(), RandomRowWriter.TABLES)) {
+        try (GatedEngineFixture node =
+                new GatedEngineFixture(ledger, H2ConnectionPool.inMemory(), RandomRowWriter.TABLES)) {
             for (int i = 0; i < 60; i++) {
                 rows.runTransaction(node.gated);
             }
@@ -129,7 +134,8 @@ class LedgerStateStoreTest {
     @Test
     void fileEncryptedWithAnOldKeyIsNotTrusted() throws Exception {
         Path file = directory.resolve("state.mv.db");
-        try (GatedEngineFixture node = new GatedEngineFixture(ledger, H2ConnectionPool.inMemory(), RandomRowWriter.TABLES)) {
+        try (GatedEngineFixture node =
+                new GatedEngineFixture(ledger, H2ConnectionPool.inMemory(), RandomRowWriter.TABLES)) {
             try (LedgerStateStore state = state(node.database, node.gate, Optional.of(file))) {
                 state.advanceTo(ledger.head().size());
                 state.save();
@@ -143,7 +149,8 @@ class LedgerStateStoreTest {
 
     @Test
     void longRowsComeFewAtATime() throws Exception {
-        try (GatedEngineFixture node = new GatedEngineFixture(ledger, H2ConnectionPool.inMemory(), RandomRowWriter.TABLES);
+        try (GatedEngineFixture node =
+                        new GatedEngineFixture(ledger, H2ConnectionPool.inMemory(), RandomRowWriter.TABLES);
                 LedgerStateStore state = state(node.database, node.gate, Optional.empty())) {
             for (int i = 0; i < 4; i++) {
                 try (Connection connection = node.gated.getConnection();
@@ -162,7 +169,8 @@ class LedgerStateStoreTest {
                     .orElseThrow();
             List<LedgerStateStore.Row> first = state.readPage(any, Optional.empty(), 100);
             assertThat(first).hasSize(2);
-            assertThat(state.readPage(any, Optional.of(first.getLast().id()), 100)).hasSize(2);
+            assertThat(state.readPage(any, Optional.of(first.getLast().id()), 100))
+                    .hasSize(2);
         }
     }
 

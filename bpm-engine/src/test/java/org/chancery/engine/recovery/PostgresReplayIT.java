@@ -15,12 +15,12 @@ import java.util.TimeZone;
 import java.util.concurrent.FutureTask;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.OfflineAuditResult;
-import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.gate.CommitFailpoints;
-import org.chancery.engine.rowimage.GatedSchema;
-import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -71,8 +71,10 @@ class PostgresReplayIT {
                         .prepare("copy", second, ledger, Clock.systemUTC(), CommitFailpoints.NONE, 0);
                 new LeafReplayer(ledger, second, copy.schema(), copy.appliedLeaves())
                         .replayTo(ledger.head().size());
-                assertThat(GatedEngineFixture.rows(second, copy)).isEqualTo(GatedEngineFixture.rows(node.database, node.gate));
-                assertThat(new DatabaseAuditor(ledger, null).audit(second).differences()).isEmpty();
+                assertThat(GatedEngineFixture.rows(second, copy))
+                        .isEqualTo(GatedEngineFixture.rows(node.database, node.gate));
+                assertThat(new DatabaseAuditor(ledger, null).audit(second).differences())
+                        .isEmpty();
             }
             assertOfflineAudit(server, ledger);
             try (Connection direct = node.database.getConnection();
@@ -127,7 +129,8 @@ class PostgresReplayIT {
             connection.rollback();
         }
         try (LedgerStateStore state = new LedgerStateStore(ledger, node.gate.schema(), marks, Optional.empty())) {
-            IntegrityScan scan = new IntegrityScan(new AlignedSnapshotReader(node.database, node.gate.appliedLeaves(), state), state);
+            IntegrityScan scan = new IntegrityScan(
+                    new AlignedSnapshotReader(node.database, node.gate.appliedLeaves(), state), state);
             boolean more = true;
             while (more) {
                 more = scan.next();

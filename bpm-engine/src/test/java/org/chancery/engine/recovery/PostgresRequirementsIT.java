@@ -9,11 +9,11 @@ import java.sql.Statement;
 import java.time.Clock;
 import org.chancery.engine.EngineConfig.Database.Postgres;
 import org.chancery.engine.EngineConfig.Database.UnusableException;
-import org.chancery.engine.gate.CommitFailpoints;
-import org.chancery.engine.recovery.PostgresRequirements.Server;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.PostgresServer;
-import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.recovery.PostgresRequirements.Server;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -45,7 +45,13 @@ class PostgresRequirementsIT {
         NodeDatabase.prepare(
                         database,
                         opened -> new GenesisInitializer(new SchemaInstaller())
-                                .prepare("node", opened, new InMemoryLedger(), Clock.systemUTC(), CommitFailpoints.NONE, 0))
+                                .prepare(
+                                        "node",
+                                        opened,
+                                        new InMemoryLedger(),
+                                        Clock.systemUTC(),
+                                        CommitFailpoints.NONE,
+                                        0))
                 .database()
                 .close();
     }

@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.EachDatabase;
-import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.gate.CommitFailpoints;
-import org.chancery.engine.h2.H2ConnectionPool;
 import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.h2.H2ConnectionPool;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,8 +64,8 @@ class ProcessReplicationTest {
 
     private HikariDataSource replica() throws Exception {
         HikariDataSource replica = H2ConnectionPool.inMemory(); // H2 even if the node uses PostgreSQL
-        CommitGate gate =
-                new GenesisInitializer(new SchemaInstaller()).prepare("copy", replica, ledger, Clock.systemUTC(), CommitFailpoints.NONE, 0);
+        CommitGate gate = new GenesisInitializer(new SchemaInstaller())
+                .prepare("copy", replica, ledger, Clock.systemUTC(), CommitFailpoints.NONE, 0);
         new LeafReplayer(ledger, replica, gate.schema(), gate.appliedLeaves())
                 .replayTo(ledger.head().size());
         return replica;
@@ -73,7 +73,8 @@ class ProcessReplicationTest {
 
     private void assertReplicaMatches() throws Exception {
         try (HikariDataSource replica = replica()) {
-            assertThat(GatedEngineFixture.rows(replica, node.gate)).isEqualTo(GatedEngineFixture.rows(node.database, node.gate));
+            assertThat(GatedEngineFixture.rows(replica, node.gate))
+                    .isEqualTo(GatedEngineFixture.rows(node.database, node.gate));
         }
     }
 

@@ -20,17 +20,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowingConsumer;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EachDatabase;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.gate.CommitRejectedException;
-import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemoryLedger.Fault;
+import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.gate.CommitRejectedException;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.ClusterMessaging;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.runtime.Job;
 
@@ -50,8 +50,8 @@ class RecoveryCoordinatorTest extends SingleNodeFixture {
             ledger.nextTerm();
             assertThatThrownBy(connection::commit)
                     .isInstanceOf(CommitRejectedException.class)
-                    .satisfies(e ->
-                            assertThat(CommitRejectedException.findReason(e)).containsInstanceOf(EngineException.NotCurrent.class));
+                    .satisfies(e -> assertThat(CommitRejectedException.findReason(e))
+                            .containsInstanceOf(EngineException.NotCurrent.class));
         }
         awaitOpen();
         assertDatabaseMatchesLedger();
@@ -88,8 +88,8 @@ class RecoveryCoordinatorTest extends SingleNodeFixture {
                 long leaves = ledger.head().size();
                 updateRow(connection);
                 assertThatThrownBy(connection::commit, "commit after a stale %s", first)
-                        .satisfies(e ->
-                                assertThat(CommitRejectedException.findReason(e)).containsInstanceOf(EngineException.NotCurrent.class));
+                        .satisfies(e -> assertThat(CommitRejectedException.findReason(e))
+                                .containsInstanceOf(EngineException.NotCurrent.class));
                 assertThat(ledger.head().size()).isEqualTo(leaves);
             }
             updateRow(connection);
@@ -164,7 +164,8 @@ class RecoveryCoordinatorTest extends SingleNodeFixture {
     @Test
     void lateAnswerOfTheOthersLeavesTheGateOpen() throws Exception {
         InMemoryLedger others = new InMemoryLedger();
-        try (GatedEngineFixture tolerant = new GatedEngineFixture(others, GatedEngineFixture.newDatabase(), List.of(), Duration.ofMinutes(10))) {
+        try (GatedEngineFixture tolerant =
+                new GatedEngineFixture(others, GatedEngineFixture.newDatabase(), List.of(), Duration.ofMinutes(10))) {
             long before = others.head().size();
             others.quorum(false);
             awaitFullPoll(others);
@@ -209,8 +210,8 @@ class RecoveryCoordinatorTest extends SingleNodeFixture {
         try (Connection connection = node.gated.getConnection()) {
             connection.setAutoCommit(false);
             assertThatThrownBy(() -> updateRow(connection))
-                    .satisfies(
-                            e -> assertThat(CommitRejectedException.findReason(e)).containsInstanceOf(EngineException.Diverged.class));
+                    .satisfies(e -> assertThat(CommitRejectedException.findReason(e))
+                            .containsInstanceOf(EngineException.Diverged.class));
         }
     }
 
@@ -220,7 +221,9 @@ class RecoveryCoordinatorTest extends SingleNodeFixture {
         AtomicBoolean mayLead = new AtomicBoolean();
         CountDownLatch handedOver = new CountDownLatch(1);
         ledger.members((ClusterMessaging) Proxy.newProxyInstance(
-                ClusterMessaging.class.getClassLoader(), new Class<?>[] {ClusterMessaging.class}, (proxy, method, args) -> {
+                ClusterMessaging.class.getClassLoader(),
+                new Class<?>[] {ClusterMessaging.class},
+                (proxy, method, args) -> {
                     switch (method.getName()) {
                         case "setLeaderEligible" -> mayLead.set((boolean) args[0]);
                         case "transferLeadership" -> handedOver.countDown();

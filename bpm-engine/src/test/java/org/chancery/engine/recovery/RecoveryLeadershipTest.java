@@ -13,10 +13,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.FakeClusterMembership;
-import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.gate.CommitFailpoints;
-import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.FakeClusterMessaging;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.gate.CommitGate;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +56,8 @@ class RecoveryLeadershipTest extends SingleNodeFixture {
         long started = System.nanoTime();
         ledger.nextTerm();
         await("a barrier", () -> ledger.leaf(ledger.head().size() - 1).term() == 2);
-        assertThat(Duration.ofNanos(System.nanoTime() - started)).isGreaterThanOrEqualTo(LeadershipCandidacy.HANDOVER_TIMEOUT);
+        assertThat(Duration.ofNanos(System.nanoTime() - started))
+                .isGreaterThanOrEqualTo(LeadershipCandidacy.HANDOVER_TIMEOUT);
         awaitOpen();
     }
 
@@ -67,7 +68,8 @@ class RecoveryLeadershipTest extends SingleNodeFixture {
         Member differing = new Member("voter-1");
         Member healthy = new Member("voter-2");
         try (LeaderEligibilityMonitor one = LeaderEligibilityMonitor.start(differing, differing.candidacy, () -> true);
-                LeaderEligibilityMonitor other = LeaderEligibilityMonitor.start(healthy, healthy.candidacy, () -> false)) {
+                LeaderEligibilityMonitor other =
+                        LeaderEligibilityMonitor.start(healthy, healthy.candidacy, () -> false)) {
             await("it stands back", () -> !differing.mayLead.get());
             assertThat(healthy.mayLead).isTrue();
             healthy.candidacy.stepDown();

@@ -6,10 +6,10 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.time.Clock;
 import java.util.Random;
 import org.chancery.engine.EachDatabase;
-import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.gate.CommitFailpoints;
-import org.chancery.engine.h2.H2ConnectionPool;
 import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.h2.H2ConnectionPool;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,8 +28,10 @@ class ReplicaPropertyTest {
         System.out.println("ReplicaPropertyTest seed " + seed);
         RandomRowWriter rows = new RandomRowWriter(new Random(seed));
         boolean fromH2 = seed % 2 == 0;
-        try (GatedEngineFixture node =
-                        new GatedEngineFixture(ledger, fromH2 ? H2ConnectionPool.inMemory() : GatedEngineFixture.emptyDatabase(), RandomRowWriter.TABLES);
+        try (GatedEngineFixture node = new GatedEngineFixture(
+                        ledger,
+                        fromH2 ? H2ConnectionPool.inMemory() : GatedEngineFixture.emptyDatabase(),
+                        RandomRowWriter.TABLES);
                 HikariDataSource replica = fromH2 ? GatedEngineFixture.emptyDatabase() : H2ConnectionPool.inMemory()) {
             for (int i = 0; i < 150; i++) {
                 rows.runTransaction(node.gated);
@@ -38,7 +40,8 @@ class ReplicaPropertyTest {
                     .prepare("copy", replica, ledger, Clock.systemUTC(), CommitFailpoints.NONE, 0);
             new LeafReplayer(ledger, replica, copy.schema(), copy.appliedLeaves())
                     .replayTo(ledger.head().size());
-            assertThat(GatedEngineFixture.rows(replica, copy)).isEqualTo(GatedEngineFixture.rows(node.database, node.gate));
+            assertThat(GatedEngineFixture.rows(replica, copy))
+                    .isEqualTo(GatedEngineFixture.rows(node.database, node.gate));
             assertThat(GatedEngineFixture.rows(replica, copy).get("CH_ANY")).hasSizeGreaterThan(20);
         }
     }

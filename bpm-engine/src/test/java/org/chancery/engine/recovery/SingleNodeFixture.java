@@ -82,7 +82,8 @@ abstract class SingleNodeFixture {
     }
 
     void assertDatabaseMatchesLedger() throws SQLException {
-        assertThat(new DatabaseAuditor(ledger, null).audit(node.database).differences()).isEmpty();
+        assertThat(new DatabaseAuditor(ledger, null).audit(node.database).differences())
+                .isEmpty();
     }
 
     static void updateRow(Connection connection) throws SQLException {

@@ -23,17 +23,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.StateHash;
 import org.chancery.engine.FakeClusterMembership;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.StateHash;
+import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.register.RegisterRepository;
 import org.chancery.engine.rowimage.CanonicalRowCodec;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.TableDefinition;
-import org.chancery.engine.register.RegisterRepository;
-import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.ledger.ClusterMembership;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
@@ -119,7 +119,8 @@ class SnapshotBootstrapTest {
             long given = gate.appliedLeaves().watermark();
             new LeafReplayer(ledger, empty, gate.schema(), gate.appliedLeaves())
                     .replayTo(ledger.head().size());
-            assertThat(GatedEngineFixture.rows(empty, gate)).isEqualTo(GatedEngineFixture.rows(node.database, node.gate));
+            assertThat(GatedEngineFixture.rows(empty, gate))
+                    .isEqualTo(GatedEngineFixture.rows(node.database, node.gate));
             assertThat(gate.appliedLeaves().watermark()).isEqualTo(ledger.head().size());
             return given;
         }
@@ -127,7 +128,12 @@ class SnapshotBootstrapTest {
 
     private static EngineConfig config(Path dataDirectory) {
         return new EngineConfig(
-                        "copy", new EngineConfig.Database.H2(dataDirectory), Clock.systemUTC(), List.of(), Map.of(), false)
+                        "copy",
+                        new EngineConfig.Database.H2(dataDirectory),
+                        Clock.systemUTC(),
+                        List.of(),
+                        Map.of(),
+                        false)
                 .withSnapshotInterval(SNAPSHOT_INTERVAL);
     }
 
@@ -168,7 +174,8 @@ class SnapshotBootstrapTest {
             state.advanceTo(ledger.head().size());
             state.save();
         }
-        try (GatedEngineFixture other = new GatedEngineFixture(new InMemoryLedger(), GatedEngineFixture.emptyDatabase(), RandomRowWriter.TABLES)) {
+        try (GatedEngineFixture other = new GatedEngineFixture(
+                new InMemoryLedger(), GatedEngineFixture.emptyDatabase(), RandomRowWriter.TABLES)) {
             Map<String, Map<String, String>> before = GatedEngineFixture.rows(other.database, other.gate);
             SnapshotBootstrap.run(config(directory), ledger, other.database, other.gate);
             assertThat(GatedEngineFixture.rows(other.database, other.gate)).isEqualTo(before);
@@ -199,7 +206,8 @@ class SnapshotBootstrapTest {
             new RegisterRepository(connection).putIfAbsent("state-hashed", String.valueOf(size), total);
             CaseEventRecorder.annotate(
                     connection,
-                    new BusinessTransition(StateHash.TRANSITION_TYPE, Clock.systemUTC().instant())
+                    new BusinessTransition(
+                                    StateHash.TRANSITION_TYPE, Clock.systemUTC().instant())
                             .with("size", size)
                             .with("hash", total));
             return true;
@@ -291,7 +299,8 @@ class SnapshotBootstrapTest {
             new ThreeNodeMembership("node")
                     .offer(
                             size,
-                            new FrozenState(before.hash(), now.lastRecordId(), before.fingerprint(), before.rows(), () -> {}));
+                            new FrozenState(
+                                    before.hash(), now.lastRecordId(), before.fingerprint(), before.rows(), () -> {}));
             recordStateHash(size, before.hash().total());
         }
         ledger.members(new ThreeNodeMembership("voter-2"));
@@ -313,7 +322,9 @@ class SnapshotBootstrapTest {
                     new MVMap.Builder<byte[], byte[]>()
                             .keyType(ByteArrayDataType.INSTANCE)
                             .valueType(ByteArrayDataType.INSTANCE));
-            rows.put(new byte[1], CanonicalRowCodec.encode(any, new Object[any.columns().size()]));
+            rows.put(
+                    new byte[1],
+                    CanonicalRowCodec.encode(any, new Object[any.columns().size()]));
             FrozenState bad = new FrozenState(
                     state,
                     ledger.leaf(state.size() - 1).id(),
@@ -344,7 +355,8 @@ class SnapshotBootstrapTest {
             assertThat(again.appliedLeaves().upperBound()).isZero();
             new LeafReplayer(ledger, half, again.schema(), again.appliedLeaves())
                     .replayTo(ledger.head().size());
-            assertThat(GatedEngineFixture.rows(half, again)).isEqualTo(GatedEngineFixture.rows(node.database, node.gate));
+            assertThat(GatedEngineFixture.rows(half, again))
+                    .isEqualTo(GatedEngineFixture.rows(node.database, node.gate));
         }
     }
 

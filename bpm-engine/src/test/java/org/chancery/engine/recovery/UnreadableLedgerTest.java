@@ -3,7 +3,6 @@ package org.chancery.engine.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.chancery.engine.rowimage.SchemaModules;
 import com.zaxxer.hikari.HikariDataSource;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -14,15 +13,16 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
 import org.chancery.engine.EachDatabase;
+import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.gate.AppliedLeafSet;
 import org.chancery.engine.rowimage.GatedSchema;
-import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.junit.jupiter.api.Test;
 
 /** Tests that replay of an unreadable ledger stops, reports the leaf and uses bounded memory. */
@@ -112,7 +112,8 @@ class UnreadableLedgerTest {
     void privatePartThatDoesNotOpenStopsReplayAndIsReported() {
         assertThatThrownBy(() -> replay(ledger(index -> leaf(index, RECORD, new byte[] {1}), false)))
                 .isInstanceOfSatisfying(
-                        LedgerDivergenceException.class, stopped -> assertThat(stopped.leaf()).isZero())
+                        LedgerDivergenceException.class,
+                        stopped -> assertThat(stopped.leaf()).isZero())
                 .hasMessageContaining("Leaf 0")
                 .hasMessageContaining("not held here");
     }

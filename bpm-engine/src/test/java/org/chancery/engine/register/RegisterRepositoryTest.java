@@ -21,8 +21,8 @@ import java.util.stream.LongStream;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RegisterStore;
-import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.fixtures.PostgresServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -69,10 +69,12 @@ class RegisterRepositoryTest {
     @Test
     void keyThatDoesNotFitIsRejectedBeforeItReachesTheDatabase() {
         RegisterRepository registers = new RegisterRepository(first);
-        assertThat(registers.putIfAbsent("names", "x".repeat(RegisterStore.MAX_KEY_LENGTH), "v")).isTrue();
+        assertThat(registers.putIfAbsent("names", "x".repeat(RegisterStore.MAX_KEY_LENGTH), "v"))
+                .isTrue();
         assertThat(registers.next("x".repeat(RegisterStore.MAX_KEY_LENGTH))).isEqualTo(1);
         String longer = "x".repeat(RegisterStore.MAX_KEY_LENGTH + 1);
-        assertThatThrownBy(() -> registers.putIfAbsent("names", longer, "v")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> registers.putIfAbsent("names", longer, "v"))
+                .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> registers.next(longer)).isInstanceOf(IllegalArgumentException.class);
     }
 

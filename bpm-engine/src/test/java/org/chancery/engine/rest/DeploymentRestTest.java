@@ -8,8 +8,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.apache.catalina.LifecycleException;
 import org.chancery.engine.EachDatabase;
-import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.cases.UngatedEngineFixture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,9 @@ class DeploymentRestTest {
     static void start() throws LifecycleException {
         fixture = LicenceBundles.open();
         EngineRestComponents parts = new EngineRestComponents(
-                RestShardRegistry.single(new RestShard(fixture.engine, fixture.tasks())), fixture.cases(), fixture.releases());
+                RestShardRegistry.single(new RestShard(fixture.engine, fixture.tasks())),
+                fixture.cases(),
+                fixture.releases());
         server = new RestServerFixture(parts.servlet(), parts.filter(), parts.listener(), directory);
     }
 

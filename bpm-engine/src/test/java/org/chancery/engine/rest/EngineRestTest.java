@@ -11,8 +11,8 @@ import java.util.Locale;
 import org.apache.catalina.LifecycleException;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.cases.UngatedEngineFixture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,9 @@ class EngineRestTest {
     static void start() throws LifecycleException {
         fixture = LicenceBundles.open();
         EngineRestComponents parts = new EngineRestComponents(
-                RestShardRegistry.single(new RestShard(fixture.engine, fixture.tasks())), fixture.cases(), fixture.releases());
+                RestShardRegistry.single(new RestShard(fixture.engine, fixture.tasks())),
+                fixture.cases(),
+                fixture.releases());
         server = new RestServerFixture(parts.servlet(), parts.filter(), parts.listener(), directory);
     }
 

@@ -13,15 +13,15 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EachDatabase;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.EngineRestEndpoint;
 import org.chancery.engine.ErrandServiceFixture;
 import org.chancery.engine.cases.UngatedEngineFixture;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.identity.ActorContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -249,12 +249,14 @@ class GatedRestTest {
         assertThat(work.getWorkerId()).isEqualTo("p-worker/w");
         String path = "/external-task/" + work.getId();
         for (String name : new String[] {"w", "p-worker/w"}) {
-            HttpResponse<String> response = call("rival", "POST", path + "/complete", "{\"workerId\":\"" + name + "\"}");
+            HttpResponse<String> response =
+                    call("rival", "POST", path + "/complete", "{\"workerId\":\"" + name + "\"}");
             assertThat(response.statusCode()).as(response.body()).isIn(400, 403);
         }
         assertRejected(call("rival", "POST", path + "/unlock", "{}"), "rest.worker-lock");
         assertRejected(call("rival", "POST", path + "/unlock", ""), "rest.worker-lock");
-        assertRejected(call("worker", "POST", path + "/complete", "{\"workerId\":\"" + SECRET + " 号\"}"), "rest.worker-id");
+        assertRejected(
+                call("worker", "POST", path + "/complete", "{\"workerId\":\"" + SECRET + " 号\"}"), "rest.worker-id");
         assertThat(call("worker", "POST", path + "/unlock", "").statusCode()).isEqualTo(204);
         lock(number, "worker");
         assertThat(call("worker", "POST", path + "/complete", "{\"workerId\":\"p-worker/w\"}")
@@ -281,7 +283,11 @@ class GatedRestTest {
     /** Starts a case and advances it to the external task. */
     private static String startCaseAwaitingWorker() {
         String number = ErrandServiceFixture.submit(node, "P30D");
-        node.tasks().complete(UngatedEngineFixture.AMR_LI, ErrandServiceFixture.task(node, number), Map.of("verdict", "grant"));
+        node.tasks()
+                .complete(
+                        UngatedEngineFixture.AMR_LI,
+                        ErrandServiceFixture.task(node, number),
+                        Map.of("verdict", "grant"));
         return number;
     }
 

@@ -45,7 +45,8 @@ class OperatonRestCompatibilityTest {
     void responsesMatchOperatonExceptAsListed() throws Exception {
         Path plain = directory.resolve("plain");
         Path models = Files.createDirectories(plain.resolve("models"));
-        for (Map.Entry<String, byte[]> file : ErrandServiceFixture.bundle().resources().entrySet()) {
+        for (Map.Entry<String, byte[]> file :
+                ErrandServiceFixture.bundle().resources().entrySet()) {
             Files.write(models.resolve(file.getKey()), file.getValue());
         }
         Path own = Path.of(
@@ -53,8 +54,8 @@ class OperatonRestCompatibilityTest {
         Process operaton = PlainOperatonServer.start(plain, own);
         try (Engine engine = ErrandServiceFixture.start(directory.resolve("engine"), new InMemoryLedger())) {
             EngineRestEndpoint rest = EngineRestEndpoint.of(engine);
-            try (RestServerFixture server =
-                    new RestServerFixture(rest.servlet(), rest.filter(), rest.listener(), directory.resolve("tomcat"))) {
+            try (RestServerFixture server = new RestServerFixture(
+                    rest.servlet(), rest.filter(), rest.listener(), directory.resolve("tomcat"))) {
                 String base = "http://localhost:" + awaitPort(operaton, plain) + "/engine-rest";
                 Side theirs = new Side(server);
                 Side ours = new Side(server);
@@ -134,7 +135,9 @@ class OperatonRestCompatibilityTest {
                             HttpRequest.BodyPublishers.ofString(
                                     substitute(call.body().toString()))));
             JsonNode body = JSON.readTree(response.body());
-            call.captures().forEach((name, pointer) -> captures.put(name, body.at(pointer).asText("missing")));
+            call.captures()
+                    .forEach((name, pointer) ->
+                            captures.put(name, body.at(pointer).asText("missing")));
             Map<String, String> values = new TreeMap<>();
             values.put("status", String.valueOf(response.statusCode()));
             response.headers().firstValue("Content-Type").ifPresent(type -> values.put("type", type.split(";")[0]));

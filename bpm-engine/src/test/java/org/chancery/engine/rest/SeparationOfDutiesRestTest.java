@@ -12,10 +12,10 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 import org.chancery.engine.Actor;
+import org.chancery.engine.EngineRestEndpoint;
+import org.chancery.engine.OrganisationFixture;
 import org.chancery.engine.OrganisationService.Department;
 import org.chancery.engine.OrganisationService.Position;
-import org.chancery.engine.OrganisationFixture;
-import org.chancery.engine.EngineRestEndpoint;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -112,7 +112,8 @@ class SeparationOfDutiesRestTest {
             assertRejected("task.worker-confined", "cashier", "/signal", "{\"name\":\"amr-stop\"}");
 
             fixture.organisation.assignPosition(ADMIN, "p-cashier", "desk", true);
-            assertRejected("task.other-position", "cashier", held + "/extendLock", "{\"workerId\":\"w\",\"newDuration\":9}");
+            assertRejected(
+                    "task.other-position", "cashier", held + "/extendLock", "{\"workerId\":\"w\",\"newDuration\":9}");
             fixture.organisation.assignPosition(ADMIN, "p-cashier", "", false);
             assertRejected("task.other-position", "cashier", held + "/complete", "{\"workerId\":\"w\"}");
             assertRejected("task.other-position", "cashier", "/external-task/fetchAndLock", FETCH.formatted(1));
@@ -131,7 +132,10 @@ class SeparationOfDutiesRestTest {
     }
 
     private static void lockFor(String person, String number) {
-        fixture.node.processEngine().getExternalTaskService().lock(fixture.externalTask(number), person + "/w", 600_000);
+        fixture.node
+                .processEngine()
+                .getExternalTaskService()
+                .lock(fixture.externalTask(number), person + "/w", 600_000);
     }
 
     /** Returns the case numbers of the locked tasks, oldest first. */

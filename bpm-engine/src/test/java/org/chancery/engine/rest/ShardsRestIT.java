@@ -40,14 +40,21 @@ class ShardsRestIT {
     void applicationIsRoutedAndItsWorkIsFoundUnderTheShardsName(@TempDir Path directory) throws Exception {
         EngineConfig.Database database = new EngineConfig.Database.H2(directory.resolve("engine/h2"));
         EngineConfig config = new EngineConfig(
-                        "engine-1", database, Clock.systemUTC(), List.of(ErrandServiceFixture.bundle()), Map.of(), false)
+                        "engine-1",
+                        database,
+                        Clock.systemUTC(),
+                        List.of(ErrandServiceFixture.bundle()),
+                        Map.of(),
+                        false)
                 .withDataDirectory(directory.resolve("engine"));
-        try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.test/main", directory.resolve("data")));
+        try (LedgerNode ledgerNode = LedgerNode.start(
+                        LedgerNodeConfig.singleMachine("chancery.test/main", directory.resolve("data")));
                 ShardedEngine engine = ShardedEngine.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys());
                 RestServerFixture server = serve(EngineRestEndpoint.of(engine), directory)) {
             RETRY.addShard(engine.shards(), "east", "East");
 
-            HttpResponse<String> submitted = post(server, "founder", "/process-definition/key/errand/start", APPLICATION);
+            HttpResponse<String> submitted =
+                    post(server, "founder", "/process-definition/key/errand/start", APPLICATION);
             JsonNode instance = RestServerFixture.json(submitted);
             String number = instance.path("businessKey").asText();
             String self = EAST + "/process-instance/" + instance.path("id").asText();
@@ -68,8 +75,8 @@ class ShardsRestIT {
 
             assertThat(post(server, "worker", FETCH, WORK).body()).isEqualTo("[]");
             assertThat(post(server, "tax-worker", EAST + FETCH, WORK).body()).contains("rest.worker-topic");
-            JsonNode work =
-                    RestServerFixture.json(post(server, "worker", EAST + FETCH, WORK)).path(0);
+            JsonNode work = RestServerFixture.json(post(server, "worker", EAST + FETCH, WORK))
+                    .path(0);
             assertThat(work.path("variables").fieldNames()).toIterable().containsExactly("company");
             String complete = EAST + "/external-task/" + work.path("id").asText() + "/complete";
             assertThat(post(server, "worker", complete, APPLICATION).body()).contains("rest.worker-variables");

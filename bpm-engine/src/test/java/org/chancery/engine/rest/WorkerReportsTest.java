@@ -17,12 +17,12 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.EngineRestEndpoint;
-import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.OfflineAuditResult;
+import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -172,7 +172,8 @@ class WorkerReportsTest {
                 .contains("work-failed: reported by its worker")
                 .doesNotContain(SECRET);
         engine.close();
-        OfflineAuditResult audit = EngineNode.auditStopped(DatabaseFixture.in(directory.resolve("engine")), ledger, keys);
+        OfflineAuditResult audit =
+                EngineNode.auditStopped(DatabaseFixture.in(directory.resolve("engine")), ledger, keys);
         assertThat(((OfflineAuditResult.Compared) audit).report().differences()).isEmpty();
     }
 }

@@ -68,19 +68,25 @@ class WorkerTopicsTest {
         assertThat(call("worker", "POST", path(number) + "/complete", "{\"workerId\":\"w\"}")
                         .statusCode())
                 .isEqualTo(204);
-        assertThat(node.cases().view(UngatedEngineFixture.FOUNDER, number).summary().status())
+        assertThat(node.cases()
+                        .view(UngatedEngineFixture.FOUNDER, number)
+                        .summary()
+                        .status())
                 .isEqualTo(Status.GRANTED);
     }
 
     @Test
     void lessIsHandedOutIfLessIsAsked() throws Exception {
-        assertThat(fetchAndLock(startCaseAwaitingWorker(), "\"variables\":[\"verdict\"],").path("variables"))
+        assertThat(fetchAndLock(startCaseAwaitingWorker(), "\"variables\":[\"verdict\"],")
+                        .path("variables"))
                 .isEmpty();
     }
 
     @Test
     void twinTopicsAreClosedToAllExternalWorkers() throws Exception {
-        assertRejected(call("twin-worker", "POST", FETCH, fetchRequest("", "").replace("it-pay", "twin-read")), "rest.twin-topic");
+        assertRejected(
+                call("twin-worker", "POST", FETCH, fetchRequest("", "").replace("it-pay", "twin-read")),
+                "rest.twin-topic");
     }
 
     @Test
@@ -95,7 +101,8 @@ class WorkerTopicsTest {
                     call("tax-worker", "POST", FETCH, fetchRequest(number, "").replace("\"it-pay\"", topic)),
                     "rest.worker-topic");
         }
-        assertRejected(call("tax-worker", "POST", FETCH, "{\"workerId\":\"w\",\"topics\":[\"it-pay\"]}"), "rest.worker-topic");
+        assertRejected(
+                call("tax-worker", "POST", FETCH, "{\"workerId\":\"w\",\"topics\":[\"it-pay\"]}"), "rest.worker-topic");
         assertRejected(call("tax-worker", "POST", FETCH, "{\"workerId\":\"w\",\"topics\":\"it-pay\"}"), "rest.member");
         for (String own : new String[] {"tax", "tax-invoices"}) {
             HttpResponse<String> none =
@@ -125,7 +132,8 @@ class WorkerTopicsTest {
             assertRejected(call("admin", "POST", path(number) + "/" + action, body), "rest.role");
         }
         assertThat(externalTask(number).getWorkerId()).isNull();
-        assertThat(node.cases().view(UngatedEngineFixture.FOUNDER, number).tokens()).containsExactly("pay");
+        assertThat(node.cases().view(UngatedEngineFixture.FOUNDER, number).tokens())
+                .containsExactly("pay");
     }
 
     @Test
@@ -151,7 +159,8 @@ class WorkerTopicsTest {
     @Test
     void messagesAndSignalsAreReportedForTheOrganisationThatSendsThem() throws Exception {
         for (String name : new String[] {"\"paid\"", "\"it-paid\"", "\"taxpaid\"", "null"}) {
-            assertRejected(call("tax-worker", "POST", "/message", "{\"messageName\":" + name + "}"), "rest.worker-topic");
+            assertRejected(
+                    call("tax-worker", "POST", "/message", "{\"messageName\":" + name + "}"), "rest.worker-topic");
             assertRejected(call("tax-worker", "POST", "/signal", "{\"name\":" + name + "}"), "rest.worker-topic");
         }
         assertRejected(call("tax-worker", "POST", "/message", "{\"name\":\"tax-paid\"}"), "rest.worker-topic");
@@ -197,7 +206,11 @@ class WorkerTopicsTest {
     /** Starts a case and advances it to the external task. */
     private static String startCaseAwaitingWorker() {
         String number = ErrandServiceFixture.submit(node, "P30D");
-        node.tasks().complete(UngatedEngineFixture.AMR_LI, ErrandServiceFixture.task(node, number), Map.of("verdict", "grant"));
+        node.tasks()
+                .complete(
+                        UngatedEngineFixture.AMR_LI,
+                        ErrandServiceFixture.task(node, number),
+                        Map.of("verdict", "grant"));
         return number;
     }
 

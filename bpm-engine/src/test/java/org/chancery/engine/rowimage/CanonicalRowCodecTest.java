@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class CanonicalRowCodecTest {
 
-    private static final TableDefinition TABLE = new TableDefinition(new TableId(SchemaModules.CORE, 0),
+    private static final TableDefinition TABLE = new TableDefinition(
+            new TableId(SchemaModules.CORE, 0),
             "CH_ANY",
             List.of(
                     column("A", ColumnKind.TEXT),

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 class SchemaVersionsTest {
 
     /** Fingerprints used by existing ledgers. Append one for each new version; never change one. */
-    private static final List<String> RELEASED =
-            List.of("00000000");
+    private static final List<String> RELEASED = List.of("00000000");
 
     @Test
     void releasedFingerprintsNeverChange() throws SQLException {
@@ -54,8 +53,9 @@ class SchemaVersionsTest {
 
     @Test
     void upgradeScriptsOfOperatonAreVersionsThoughItsCreateScriptsHaveWhatTheyAdd() throws SQLException {
-        SchemaVersions versions = new SchemaVersions(
-                List.of(readOperatonScript("upgrade/h2_engine_7.20_to_7.21"), readOperatonScript("upgrade/h2_engine_7.21_to_7.22")));
+        SchemaVersions versions = new SchemaVersions(List.of(
+                readOperatonScript("upgrade/h2_engine_7.20_to_7.21"),
+                readOperatonScript("upgrade/h2_engine_7.21_to_7.22")));
         List<String> create = new ArrayList<>(readOperatonScript("create/activiti.h2.create.engine"));
         create.addAll(readOperatonScript("create/activiti.h2.create.history"));
         List<String> first = versions.toBaseline(create);

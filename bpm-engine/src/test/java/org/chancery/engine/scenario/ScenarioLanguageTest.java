@@ -20,23 +20,31 @@ class ScenarioLanguageTest {
             for (String wording : sentence.templates(language)) {
                 String line = wording.replaceAll("<(date time|日期 时间)>", "2026-01-05 09:00")
                         .replaceAll("<[^>]+>", "7");
-                assertThat(new ScenarioScript(line).lines()).as(line).singleElement().satisfies(read -> {
-                    assertThat(read.sentence()).isEqualTo(sentence);
-                    assertThat(read.arguments()).hasSize(wording.split("<", -1).length - 1);
-                });
+                assertThat(new ScenarioScript(line).lines())
+                        .as(line)
+                        .singleElement()
+                        .satisfies(read -> {
+                            assertThat(read.sentence()).isEqualTo(sentence);
+                            assertThat(read.arguments()).hasSize(wording.split("<", -1).length - 1);
+                        });
             }
         }
     }
 
     @Test
     void lineThatIsNotUnderstoodIsReportedWithTheNearestSentences() {
-        ScenarioService.Failure failure =
-                new ScenarioScript("# a comment\n\nthe case is ended").parseError().orElseThrow();
+        ScenarioService.Failure failure = new ScenarioScript("# a comment\n\nthe case is ended")
+                .parseError()
+                .orElseThrow();
         assertThat(failure.line()).isEqualTo(3);
         assertThat(failure.reasons().getFirst().details().get("like"))
                 .asString()
                 .startsWith("the case has ended");
-        assertThat(new ScenarioScript("办件结束了").parseError().orElseThrow().reasons().toString())
+        assertThat(new ScenarioScript("办件结束了")
+                        .parseError()
+                        .orElseThrow()
+                        .reasons()
+                        .toString())
                 .contains("办件已结束");
     }
 
@@ -51,7 +59,8 @@ class ScenarioLanguageTest {
                         "the applicant files\n  a := " + "[".repeat(100_000),
                         "x".repeat(1_000_000),
                         "the case goes on\n".repeat(ScenarioScript.MAX_STEPS + 1)))
-                .allSatisfy(text -> assertThat(new ScenarioScript(text).parseError()).isPresent());
+                .allSatisfy(text ->
+                        assertThat(new ScenarioScript(text).parseError()).isPresent());
     }
 
     @Test
@@ -67,8 +76,10 @@ class ScenarioLanguageTest {
                 List.of(Map.of("name", "李明: 甲", "share", "40")),
                 List.of(Map.of("name", "a; b")),
                 List.of(Map.of()))) {
-            String text = ScenarioValueCodec.toLines("key", value).collect(Collectors.joining("\n  ", "the applicant files\n  ", ""));
-            Map<String, Object> read = new ScenarioScript(text).lines().getFirst().values();
+            String text = ScenarioValueCodec.toLines("key", value)
+                    .collect(Collectors.joining("\n  ", "the applicant files\n  ", ""));
+            Map<String, Object> read =
+                    new ScenarioScript(text).lines().getFirst().values();
             assertThat(ScenarioValueCodec.toFormValues(List.of(), ScenarioValueCodec.override(Map.of(), read)))
                     .as(text)
                     .isEqualTo(Map.of("key", value));

@@ -24,9 +24,9 @@ import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ScenarioService.Failure;
 import org.chancery.engine.ScenarioService.Move;
 import org.chancery.engine.ScenarioService.Part;
+import org.chancery.engine.ScenarioService.Playback;
 import org.chancery.engine.ScenarioService.Reason;
 import org.chancery.engine.ScenarioService.Report;
-import org.chancery.engine.ScenarioService.Playback;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.fixtures.InMemoryLedger;
@@ -132,7 +132,8 @@ class ScenarioServiceTest {
 
         List<String> concurrent = new CopyOnWriteArrayList<>();
         atLapse = () -> CompletableFuture.runAsync(
-                        () -> concurrent.add(node.cases().start(ScenarioActors.APPLICANT, "stall", Map.of("metres", 4), "beside")),
+                        () -> concurrent.add(
+                                node.cases().start(ScenarioActors.APPLICANT, "stall", Map.of("metres", 4), "beside")),
                         task -> Thread.ofPlatform().start(task))
                 .join();
         try {
@@ -145,7 +146,8 @@ class ScenarioServiceTest {
                 .extracting(CaseService.Summary::number)
                 .containsExactlyInAnyOrder(waiting, concurrent.getFirst())
                 .allSatisfy(number -> {
-                    assertThat(node.cases().view(ScenarioActors.AUDITOR, number).tokens()).containsExactly("look");
+                    assertThat(node.cases().view(ScenarioActors.AUDITOR, number).tokens())
+                            .containsExactly("look");
                     assertThat(node.cases().auditTrail(ScenarioActors.AUDITOR, number))
                             .allSatisfy(step -> assertThat(step.at()).isBefore(soon));
                 });
@@ -197,7 +199,9 @@ class ScenarioServiceTest {
                 .extracting(Reason::code)
                 .hasSize(2)
                 .startsWith("scenario.refused");
-        assertThat(failure(MarketStallModels.FILES, "the applicant files").orElseThrow().reasons())
+        assertThat(failure(MarketStallModels.FILES, "the applicant files")
+                        .orElseThrow()
+                        .reasons())
                 .contains(new Reason("metres", "field.required", Map.of()));
         assertThat(failure(MarketStallModels.FILES, SIGNED + "a worker completes pay\n  fee = 0")
                         .orElseThrow()
@@ -207,12 +211,14 @@ class ScenarioServiceTest {
 
     @Test
     void filesThatCannotBeDeployedAreReported() {
-        ModelFiles broken = MarketStallModels.FILES.with(Map.of("stall.bpmn", MarketStallModels.BPMN.replace("${lapse}", "${nothing}")));
+        ModelFiles broken = MarketStallModels.FILES.with(
+                Map.of("stall.bpmn", MarketStallModels.BPMN.replace("${lapse}", "${nothing}")));
         scenarios.prepare(ANALYST, broken);
         assertThat(failure(broken, SUBMITTED).orElseThrow().reasons())
                 .extracting(reason -> reason.subject().isEmpty() ? reason.code() : reason.subject())
                 .startsWith("scenario.files-refused", "stall.bpmn lapse");
-        assertThat(failure(MarketStallModels.FILES.with(Map.of("stall.bpmn", "<")), SUBMITTED)).isPresent();
+        assertThat(failure(MarketStallModels.FILES.with(Map.of("stall.bpmn", "<")), SUBMITTED))
+                .isPresent();
         assertPasses(SUBMITTED);
     }
 
@@ -222,7 +228,8 @@ class ScenarioServiceTest {
                 camunda:delegateExpression="${lapse}"><multiInstanceLoopCharacteristics>
                 <loopCardinality>${metres}</loopCardinality></multiInstanceLoopCharacteristics></serviceTask>""");
         Failure failure = failure(
-                        MarketStallModels.FILES.with(Map.of("stall.bpmn", many)), SUBMITTED.replace("12", "2000000000") + "4 days pass")
+                        MarketStallModels.FILES.with(Map.of("stall.bpmn", many)),
+                        SUBMITTED.replace("12", "2000000000") + "4 days pass")
                 .orElseThrow();
         assertThat(failure.line()).isEqualTo(5);
         assertThat(failure.reasons()).extracting(Reason::code).containsExactly("scenario.endless");
@@ -236,7 +243,9 @@ class ScenarioServiceTest {
                 "b.scenario", "the applicant files as usual but\n  metres = 30\n2 days pass",
                 "usual.scenario", "the usual application\n  metres = 2"));
         Report report = scenarios.run(ANALYST, files);
-        assertThat(report.results()).extracting(ScenarioService.Result::file).containsExactly("a.scenario", "b.scenario");
+        assertThat(report.results())
+                .extracting(ScenarioService.Result::file)
+                .containsExactly("a.scenario", "b.scenario");
         assertThat(report.results().getFirst().reached().ids())
                 .containsExactly("applied", "findFee", "look", "sign", "small", "toFee", "toLook", "toSign");
         assertThat(report.reached().ids()).contains("small", "large", "sign", "late", "toGrace", "grace");
@@ -250,10 +259,11 @@ class ScenarioServiceTest {
 
     @Test
     void recordedScenarioReplaysAndDetectsARuleChange() {
-        Playback scene =
-                scenarios.record(ANALYST, MarketStallModels.FILES, "", new Move.Wait(Instant.parse("2090-03-01T01:00:00Z")), "en");
+        Playback scene = scenarios.record(
+                ANALYST, MarketStallModels.FILES, "", new Move.Wait(Instant.parse("2090-03-01T01:00:00Z")), "en");
         Playback initial = scene;
-        assertThatThrownBy(() -> recordFirstAction(initial, Map.of(), "en")).isInstanceOf(EngineException.InvalidInput.class);
+        assertThatThrownBy(() -> recordFirstAction(initial, Map.of(), "en"))
+                .isInstanceOf(EngineException.InvalidInput.class);
         scene = recordFirstAction(
                 scene, Map.of("metres", 12, "roofed", true, "goods", "tea\nthe case has ended", "keeper", ""), "en");
         assertThat(scene.nextTimer()).contains(Instant.parse("2090-03-03T01:01:00Z"));
@@ -299,7 +309,11 @@ class ScenarioServiceTest {
 
     private static Playback recordFirstAction(Playback scene, Map<String, Object> values, String language) {
         Playback next = scenarios.record(
-                ANALYST, MarketStallModels.FILES, scene.text(), new Move.Perform(scene.availableActions().getFirst(), values), language);
+                ANALYST,
+                MarketStallModels.FILES,
+                scene.text(),
+                new Move.Perform(scene.availableActions().getFirst(), values),
+                language);
         assertThat(next.failure()).isEmpty();
         return next;
     }

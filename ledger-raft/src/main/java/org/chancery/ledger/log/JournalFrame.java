@@ -31,7 +31,8 @@ sealed interface JournalFrame {
      * @param root root over those leaves
      * @param edges for each level from 1, the hashes that do not yet fill a tile
      */
-    record Header(LogStore.RaftPosition applied, long base, Hash root, List<List<byte[]>> edges) implements JournalFrame {
+    record Header(LogStore.RaftPosition applied, long base, Hash root, List<List<byte[]>> edges)
+            implements JournalFrame {
         static final byte KIND = 0;
 
         /** Version 3 allows more than 255 leaves per journal; a version 2 reader would lose some of them. */
@@ -94,7 +95,8 @@ sealed interface JournalFrame {
      * @param applied the Raft entry that produced it, or the previous position if it was copied from a peer
      * @param term Raft term of the entry that produced it
      */
-    record LeafAdded(LogStore.RaftPosition applied, long term, long index, UUID id, byte[] publicPart, byte[] privatePart)
+    record LeafAdded(
+            LogStore.RaftPosition applied, long term, long index, UUID id, byte[] publicPart, byte[] privatePart)
             implements JournalFrame {
         static final byte KIND = 1;
 

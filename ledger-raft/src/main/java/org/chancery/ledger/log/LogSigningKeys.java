@@ -7,8 +7,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.SignatureAlgorithm;
 import org.chancery.ledger.verify.SignedNote;
@@ -88,7 +88,8 @@ public final class LogSigningKeys {
      */
     public LogSigningKeys forOrigin(String origin) {
         return new LogSigningKeys(
-                primary, signers.stream().map(one -> new Signer(one.key(), origin)).toList());
+                primary,
+                signers.stream().map(one -> new Signer(one.key(), origin)).toList());
     }
 
     /**

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.chancery.ledger.AppendResult;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Leaf;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.verify.MerkleHasher;
 
 /**
@@ -55,7 +55,12 @@ final class LogStoreState implements AutoCloseable {
         }
     }
 
-    private LogStoreState(Path directory, DiskIo disk, FinalizationPolicy policy, DirectoryLock directoryLock, JournalFrame.Header header) {
+    private LogStoreState(
+            Path directory,
+            DiskIo disk,
+            FinalizationPolicy policy,
+            DirectoryLock directoryLock,
+            JournalFrame.Header header) {
         this.directory = directory;
         this.disk = disk;
         this.policy = policy;
@@ -78,8 +83,8 @@ final class LogStoreState implements AutoCloseable {
         }
     }
 
-    private static LogStoreState openLocked(Path directory, DiskIo disk, FinalizationPolicy policy, DirectoryLock directoryLock)
-            throws IOException {
+    private static LogStoreState openLocked(
+            Path directory, DiskIo disk, FinalizationPolicy policy, DirectoryLock directoryLock) throws IOException {
         Path file = directory.resolve("journal");
         if (!Files.exists(file)) {
             createJournal(directory, disk, file);
@@ -142,7 +147,9 @@ final class LogStoreState implements AutoCloseable {
      */
     List<Long> append(LogStore.RaftPosition entry, List<LedgerEntry> records) throws IOException {
         if (entry.index() <= lastApplied.index()) {
-            return records.stream().map(record -> existingIndex(entry, record.id())).toList();
+            return records.stream()
+                    .map(record -> existingIndex(entry, record.id()))
+                    .toList();
         }
         if (records.isEmpty()) {
             markApplied(entry);
@@ -358,7 +365,8 @@ final class LogStoreState implements AutoCloseable {
         JournalFrame frame;
         try {
             frame = journal.read(position)
-                    .orElseThrow(() -> StoreErrors.damaged(directory, directory.resolve("journal"), position, "a frame is corrupt"));
+                    .orElseThrow(() -> StoreErrors.damaged(
+                            directory, directory.resolve("journal"), position, "a frame is corrupt"));
         } catch (IOException e) {
             throw StoreErrors.damaged(directory, directory.resolve("journal"), position, "it cannot be read: " + e);
         }

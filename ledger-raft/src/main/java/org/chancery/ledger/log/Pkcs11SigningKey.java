@@ -81,7 +81,9 @@ public final class Pkcs11SigningKey implements NoteSigner {
             }
             Session token = session.get();
             return KeyAlgorithmProvider.P256.sign(
-                    Signature.getInstance(KeyAlgorithmProvider.P256.signatureName(), token.provider()), token.key(), message);
+                    Signature.getInstance(KeyAlgorithmProvider.P256.signatureName(), token.provider()),
+                    token.key(),
+                    message);
         } catch (IOException | GeneralSecurityException | ProviderException e) {
             session = Optional.empty();
             pinRejected = isPinRejected(e);

@@ -36,7 +36,8 @@ final class RecordIdFile {
 
     static byte[] encode(long firstLeaf, Map<UUID, Long> ids) {
         if (ids.size() != RecordIdIndex.GROUP_SIZE) {
-            throw new IllegalArgumentException("a group has " + RecordIdIndex.GROUP_SIZE + " ids, these are " + ids.size());
+            throw new IllegalArgumentException(
+                    "a group has " + RecordIdIndex.GROUP_SIZE + " ids, these are " + ids.size());
         }
         int[] starts = new int[BUCKETS + 1];
         ids.keySet().forEach(id -> starts[bucket(id) + 1]++);

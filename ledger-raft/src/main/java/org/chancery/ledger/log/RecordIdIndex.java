@@ -100,7 +100,8 @@ final class RecordIdIndex {
         ids.values().removeIf(index -> index >= end);
         disk.createDirectories(file.getParent());
         disk.writeAtomically(file, List.of(RecordIdFile.encode(group * GROUP_SIZE, ids)));
-        RecordIdFile written = RecordIdFile.open(file).orElseThrow(() -> new IOException(file + " does not read back as written"));
+        RecordIdFile written =
+                RecordIdFile.open(file).orElseThrow(() -> new IOException(file + " does not read back as written"));
         files.add(written);
         recent.values().removeIf(index -> index < end);
     }

@@ -13,7 +13,8 @@ final class StoreErrors {
                 file.toString(),
                 offset,
                 problem,
-                "This node will not use it. If the other voters are healthy, move the directory " + directory.toAbsolutePath()
+                "This node will not use it. If the other voters are healthy, move the directory "
+                        + directory.toAbsolutePath()
                         + " away and restart: the node then copies the whole log from its peers");
     }
 }

@@ -68,7 +68,8 @@ final class TileFileReader implements TiledMerkleTree.TileSource {
 
     private List<byte[]> tileHashes(TiledMerkleTree.TileId tile) {
         return LongStream.range(tile.index() * TiledMerkleTree.WIDTH, (tile.index() + 1) * TiledMerkleTree.WIDTH)
-                .mapToObj(below -> MerkleProofBuilder.fold(TiledMerkleTree.split(read(new TiledMerkleTree.TileId(tile.level() - 1, below)))))
+                .mapToObj(below -> MerkleProofBuilder.fold(
+                        TiledMerkleTree.split(read(new TiledMerkleTree.TileId(tile.level() - 1, below)))))
                 .toList();
     }
 
@@ -150,7 +151,10 @@ final class TileFileReader implements TiledMerkleTree.TileSource {
         access.readFully(bytes);
         if (PrivateBundleHeader.checksum(bytes) != part.checksum()) {
             throw StoreErrors.damaged(
-                    directory, file, offset, "the private part of record " + part.id() + " does not match its checksum");
+                    directory,
+                    file,
+                    offset,
+                    "the private part of record " + part.id() + " does not match its checksum");
         }
         return bytes;
     }
@@ -176,7 +180,8 @@ final class TileFileReader implements TiledMerkleTree.TileSource {
             if (!file.toFile().exists()) { // checked only on failure, since startup calls this for every file
                 throw StoreErrors.damaged(directory, file, 0, "it is missing");
             }
-            throw StoreErrors.damaged(directory, file, Math.min(length, max), "it has " + length + " bytes instead of " + min);
+            throw StoreErrors.damaged(
+                    directory, file, Math.min(length, max), "it has " + length + " bytes instead of " + min);
         }
     }
 
@@ -193,7 +198,8 @@ final class TileFileReader implements TiledMerkleTree.TileSource {
     }
 
     private LedgerException.DamagedStore unreadable(Path file, IOException e) {
-        String problem = e instanceof FileNotFoundException ? "it is missing or not readable" : "it cannot be read: " + e;
+        String problem =
+                e instanceof FileNotFoundException ? "it is missing or not readable" : "it cannot be read: " + e;
         return StoreErrors.damaged(directory, file, 0, problem);
     }
 }

@@ -136,7 +136,8 @@ final class TileFileWriter {
         if (frame.isPresent() && frame.get() instanceof JournalFrame.LeafAdded leaf && leaf.index() == index) {
             return new Leaf(index, leaf.term(), leaf.id(), leaf.publicPart(), leaf.privatePart());
         }
-        throw StoreErrors.damaged(directory, directory.resolve("journal"), position, "leaf " + index + " does not match its checksum");
+        throw StoreErrors.damaged(
+                directory, directory.resolve("journal"), position, "leaf " + index + " does not match its checksum");
     }
 
     /** Reads only the public part and verifies it against the leaf hash. */

@@ -93,7 +93,8 @@ final class AesGcmGroupCipher implements GroupCipher {
         byte[] nonce = new byte[NONCE_BYTES];
         in.get(nonce);
         try {
-            return cipher(Cipher.DECRYPT_MODE, secret, nonce, recordId).doFinal(encrypted, HEADER, encrypted.length - HEADER);
+            return cipher(Cipher.DECRYPT_MODE, secret, nonce, recordId)
+                    .doFinal(encrypted, HEADER, encrypted.length - HEADER);
         } catch (GeneralSecurityException e) {
             throw new LedgerException.Unreadable("The private part of record " + recordId + " was altered", e);
         }

@@ -156,7 +156,8 @@ record BackupDirectory(Path root) {
 
     static LedgerException.Unavailable unusable(String problem, Exception cause) {
         return new LedgerException.Unavailable(
-                "The backup cannot be used: " + problem + ". Nothing was restored; use another copy of the backup", cause);
+                "The backup cannot be used: " + problem + ". Nothing was restored; use another copy of the backup",
+                cause);
     }
 
     /** Returns the number of side ledger entries to restore; empty for all. */

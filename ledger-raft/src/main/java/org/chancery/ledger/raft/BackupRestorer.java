@@ -13,13 +13,13 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.chancery.ledger.LedgerBackup;
-import org.chancery.ledger.LedgerBackup.RestoreResult;
-import org.chancery.ledger.LedgerBackup.RestoreOptions;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Leaf;
+import org.chancery.ledger.LedgerBackup;
+import org.chancery.ledger.LedgerBackup.RestoreOptions;
+import org.chancery.ledger.LedgerBackup.RestoreResult;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
@@ -88,7 +88,8 @@ public final class BackupRestorer {
     }
 
     /** Builds the directory, and deletes it on failure because it may already contain keys. */
-    private OptionalLong buildOrRemove(Path data, Optional<SubjectKeyTable> subjectKeys, Optional<CheckpointNote> newer) {
+    private OptionalLong buildOrRemove(
+            Path data, Optional<SubjectKeyTable> subjectKeys, Optional<CheckpointNote> newer) {
         try {
             return build(data, subjectKeys, newer);
         } catch (RuntimeException e) {
@@ -101,7 +102,8 @@ public final class BackupRestorer {
         try (Stream<Path> contents = Files.exists(data) ? Files.list(data) : Stream.empty()) {
             if (contents.findAny().isPresent()) {
                 throw new LedgerException.Unavailable(
-                        "Nothing was restored: " + data + " is not empty. Choose a new directory; keep this one, as it may hold"
+                        "Nothing was restored: " + data
+                                + " is not empty. Choose a new directory; keep this one, as it may hold"
                                 + " what the backup lacks",
                         null);
             }
@@ -198,7 +200,8 @@ public final class BackupRestorer {
             long term = 0;
             for (long next = 0; next < size; next += BATCH_SIZE) {
                 for (Leaf leaf : from.leaves(next, Math.min(size, next + BATCH_SIZE))) {
-                    stores.forEach(store -> store.appendCopy(leaf.id(), leaf.term(), leaf.publicPart(), leaf.privatePart()));
+                    stores.forEach(
+                            store -> store.appendCopy(leaf.id(), leaf.term(), leaf.publicPart(), leaf.privatePart()));
                     term = leaf.term();
                 }
             }
@@ -226,7 +229,8 @@ public final class BackupRestorer {
             return part.equals(whole);
         }
         return part.size() == 0
-                || MerkleProofVerifier.verifyConsistency(part, whole, store.consistencyProof(part.size(), whole.size()));
+                || MerkleProofVerifier.verifyConsistency(
+                        part, whole, store.consistencyProof(part.size(), whole.size()));
     }
 
     /** Copies the side ledgers. Each is signed with the main ledger's keys under its own name. */
@@ -244,8 +248,9 @@ public final class BackupRestorer {
                 throw BackupDirectory.unusable(
                         "the checkpoint of its ledger " + name + " is not signed by this log", null);
             }
-            List<SideLedgerDirectory> sides =
-                    voters.stream().map(voter -> new SideLedgerDirectory(voter, name)).toList();
+            List<SideLedgerDirectory> sides = voters.stream()
+                    .map(voter -> new SideLedgerDirectory(voter, name))
+                    .toList();
             sides.forEach(SideLedgerDirectory::create);
             long term = copyLeaves(
                     backup.sideStore(name),
@@ -253,12 +258,13 @@ public final class BackupRestorer {
                     BackupDirectory.cut(files, name).orElse(checkpoint.head().size()),
                     sides.stream().map(SideLedgerDirectory::store).toList(),
                     Optional.empty());
-            Optional.ofNullable(files.get(path + SideLedgerDirectory.SHARD_SUFFIX)).ifPresent(mark -> {
-                sides.forEach(side -> VoterDirectory.writeDurably(side.shardMarker(), mark));
-                if (standalone) {
-                    bootstrapShard(term, name, voters);
-                }
-            });
+            Optional.ofNullable(files.get(path + SideLedgerDirectory.SHARD_SUFFIX))
+                    .ifPresent(mark -> {
+                        sides.forEach(side -> VoterDirectory.writeDurably(side.shardMarker(), mark));
+                        if (standalone) {
+                            bootstrapShard(term, name, voters);
+                        }
+                    });
         });
     }
 
@@ -287,7 +293,8 @@ public final class BackupRestorer {
             boolean voterFile = path.startsWith(manifest.voter() + "/");
             if (standalone
                     && (voterFile
-                            || path.equals(ClusterFile.pathIn(data).getFileName().toString()))) {
+                            || path.equals(
+                                    ClusterFile.pathIn(data).getFileName().toString()))) {
                 return;
             }
             Path file = data.resolve(standalone && WITNESS_POLICY_FILES.contains(path) ? path + SAVED_SUFFIX : path);
@@ -307,13 +314,15 @@ public final class BackupRestorer {
             }
         });
         GroupKeyRing group = GroupKeyRing.distribute(
-                List.of(new GroupKeyRing.Member(manifest.voter(), old, MemberKey.loadOrCreate(old.memberKey(), manifest.voter()))),
+                List.of(new GroupKeyRing.Member(
+                        manifest.voter(), old, MemberKey.loadOrCreate(old.memberKey(), manifest.voter()))),
                 true);
         for (VoterDirectory voter : voters) {
             String id = voter.root().getFileName().toString();
             VoterDirectory.writeDurably(
                     voter.groupKeys(),
-                    group.fileFor(id, MemberKey.loadOrCreate(voter.memberKey(), id).certificate()));
+                    group.fileFor(
+                            id, MemberKey.loadOrCreate(voter.memberKey(), id).certificate()));
             files.tailMap(prefix + "log").forEach((path, bytes) -> {
                 if (path.startsWith(prefix + "log")) {
                     VoterDirectory.writeDurably(voter.keys().resolve(path.substring(prefix.length())), bytes);

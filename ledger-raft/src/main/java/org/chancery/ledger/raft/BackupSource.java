@@ -77,8 +77,9 @@ record BackupSource(VoterSlot slot, RaftMembership membership, PeerConnections c
 
     /** Waits for a checkpoint of at least this size and returns the latest. */
     CheckpointNote awaitCheckpoint(String ledger, long size) throws IOException {
-        Path file =
-                ledger.equals(MAIN) ? slot.directory().checkpoint() : new SideLedgerDirectory(slot.directory(), ledger).checkpoint();
+        Path file = ledger.equals(MAIN)
+                ? slot.directory().checkpoint()
+                : new SideLedgerDirectory(slot.directory(), ledger).checkpoint();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         CheckpointNote newest = readCheckpoint(file);
         while (newest.head().size() < size) {

@@ -38,7 +38,8 @@ public final class BackupWriter {
         this.target = new BackupDirectory(target);
     }
 
-    public static LedgerBackup.BackupResult create(LedgerNodeConfig config, Path target, Optional<Path> subjectKeys, String settings) {
+    public static LedgerBackup.BackupResult create(
+            LedgerNodeConfig config, Path target, Optional<Path> subjectKeys, String settings) {
         return create(config, target, subjectKeys, settings, BackupSource.TIMEOUT);
     }
 
@@ -71,7 +72,8 @@ public final class BackupWriter {
         }
     }
 
-    private LedgerBackup.BackupResult copyFromAnyVoter(Optional<Path> subjectKeys, String settings, Duration quorumTimeout) {
+    private LedgerBackup.BackupResult copyFromAnyVoter(
+            Optional<Path> subjectKeys, String settings, Duration quorumTimeout) {
         LedgerException.Unavailable lastFailure = backupFailed("there is no ledger in " + config.data(), null);
         for (VoterSlot slot : topology.localVoters()) {
             if (!slot.directory().hasStore() || !Files.exists(slot.directory().memberKey())) {
@@ -81,7 +83,9 @@ public final class BackupWriter {
             MemberKey key = MemberKey.loadOrCreate(slot.directory().memberKey(), slot.id());
             Set<X509Certificate> ownCertificate = Set.of(key.certificate());
             try (PeerConnections connections = new PeerConnections(
-                    () -> membership, RaftSettings.clientProperties(), MemberTls.parameters(key, () -> ownCertificate))) {
+                    () -> membership,
+                    RaftSettings.clientProperties(),
+                    MemberTls.parameters(key, () -> ownCertificate))) {
                 return copyFrom(new BackupSource(slot, membership, connections, quorumTimeout), subjectKeys, settings);
             } catch (IOException e) {
                 lastFailure = backupFailed(slot.id() + " did not provide its data: " + e.getMessage(), e);
@@ -102,7 +106,8 @@ public final class BackupWriter {
                                 .toList()));
     }
 
-    private LedgerBackup.BackupResult copyFrom(BackupSource source, Optional<Path> subjectKeys, String settings) throws IOException {
+    private LedgerBackup.BackupResult copyFrom(BackupSource source, Optional<Path> subjectKeys, String settings)
+            throws IOException {
         VoterSlot slot = source.slot();
         source.size(BackupSource.MAIN); // the voter must be running even if nothing is new
         List<SideLedgerDirectory> sides = source.sides();
@@ -128,7 +133,9 @@ public final class BackupWriter {
         Optional<byte[]> encodedKeys = subjectKeys.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new BackupDirectory.SubjectKeysFile(
-                                log, checkpoint.head().size(), SubjectKeyTransfer.fetch(source.sourceFor(subjectKeyGroup), source.peer()))
+                                log,
+                                checkpoint.head().size(),
+                                SubjectKeyTransfer.fetch(source.sourceFor(subjectKeyGroup), source.peer()))
                         .encode());
         // Keys last, so that they decrypt everything copied so far.
         addFiles(files, slot, settings);
@@ -137,10 +144,12 @@ public final class BackupWriter {
         }
         byte[] archive = BackupDirectory.pack(files);
         target.publish(
-                new BackupDirectory.Manifest(slot.id(), !topology.isStandalone(), BackupDirectory.digest(archive), checkpoint),
+                new BackupDirectory.Manifest(
+                        slot.id(), !topology.isStandalone(), BackupDirectory.digest(archive), checkpoint),
                 archive,
                 () -> subjectKeys.ifPresent(file -> write(file, encodedKeys.orElseThrow())));
-        return new LedgerBackup.BackupResult(checkpoint.toCheckpoint(), newEntries, slot.id(), cut.isCurrent() ? 0 : skipped, unconfirmed);
+        return new LedgerBackup.BackupResult(
+                checkpoint.toCheckpoint(), newEntries, slot.id(), cut.isCurrent() ? 0 : skipped, unconfirmed);
     }
 
     /** Copies a side ledger up to a checkpoint that covers, and thus proves, the cut. */
@@ -179,7 +188,8 @@ public final class BackupWriter {
             if (diverged || !store.head().equals(checkpoint.head())) {
                 throw backupFailed(
                         destination + " holds " + before + " entries whose history differs from this log, which has "
-                                + checkpoint.head().size() + ". It was left unchanged: keep it, as it may hold entries that this"
+                                + checkpoint.head().size()
+                                + ". It was left unchanged: keep it, as it may hold entries that this"
                                 + " log has lost, and choose a new directory",
                         null);
             }
@@ -203,8 +213,8 @@ public final class BackupWriter {
         try (Stream<Path> all = Files.list(directory)) {
             all.filter(Files::isRegularFile)
                     .filter(file -> !file.getFileName().toString().matches("node\\.lock|.*\\.(new|tmp)"))
-                    .forEach(file ->
-                            VoterDirectory.read(file).ifPresent(bytes -> files.put(prefix + file.getFileName(), bytes)));
+                    .forEach(file -> VoterDirectory.read(file)
+                            .ifPresent(bytes -> files.put(prefix + file.getFileName(), bytes)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.verify.CheckpointNote;
@@ -54,7 +54,8 @@ final class CheckpointSigner implements AutoCloseable {
      *     the latest
      * @param listener notified of each checkpoint; must return quickly
      */
-    CheckpointSigner(Supplier<LogSigningKeys> key, LogStore store, Path file, Clock clock, Consumer<Checkpoint> listener) {
+    CheckpointSigner(
+            Supplier<LogSigningKeys> key, LogStore store, Path file, Clock clock, Consumer<Checkpoint> listener) {
         this.key = key;
         this.store = store;
         this.file = file;

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.chancery.ledger.ClusterSetup.NodeSpec;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.NodeRole;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.NodeRole;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.witness.ClusterWitnessSetup;
 
@@ -64,7 +64,8 @@ public final class ClusterBootstrapper {
                     voter.id(),
                     specs.get(i).host(),
                     specs.get(i).port(),
-                    MemberKey.loadOrCreate(voter.directory().memberKey(), voter.id()).certificate()));
+                    MemberKey.loadOrCreate(voter.directory().memberKey(), voter.id())
+                            .certificate()));
         }
         return nodes;
     }
@@ -76,7 +77,8 @@ public final class ClusterBootstrapper {
                 try (var files = Files.list(spec.data())) {
                     if (files.anyMatch(file -> file.getFileName().toString().startsWith("voter-"))) {
                         throw new LedgerException.Unavailable(
-                                spec.data() + " already holds a voter. Nothing was changed; choose new directories", null);
+                                spec.data() + " already holds a voter. Nothing was changed; choose new directories",
+                                null);
                     }
                 }
             } catch (IOException e) {

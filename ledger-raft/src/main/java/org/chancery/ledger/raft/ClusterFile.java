@@ -34,7 +34,8 @@ import org.chancery.ledger.NodeRole;
  * @param version number of membership changes applied
  * @param roles by node name; only non-engine roles of listed nodes are retained
  */
-record ClusterFile(String origin, long version, List<NodeEntry> nodes, List<RemovedNode> removed, Map<String, NodeRole> roles) {
+record ClusterFile(
+        String origin, long version, List<NodeEntry> nodes, List<RemovedNode> removed, Map<String, NodeRole> roles) {
 
     private static final String HEADER = "chancery-cluster/1";
 
@@ -97,7 +98,8 @@ record ClusterFile(String origin, long version, List<NodeEntry> nodes, List<Remo
      * @throws LedgerException.Unavailable if the file is invalid, with the line number
      */
     static Optional<ClusterFile> read(Path data) {
-        return VoterDirectory.read(pathIn(data)).map(bytes -> parse(pathIn(data), new String(bytes, StandardCharsets.UTF_8)));
+        return VoterDirectory.read(pathIn(data))
+                .map(bytes -> parse(pathIn(data), new String(bytes, StandardCharsets.UTF_8)));
     }
 
     /**

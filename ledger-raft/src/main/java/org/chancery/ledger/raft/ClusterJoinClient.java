@@ -67,7 +67,8 @@ public final class ClusterJoinClient {
         String text = VoterDirectory.read(clusterFile)
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .orElseThrow(() -> new LedgerException.Unavailable(
-                        "There is no file " + clusterFile + ". Copy 'cluster' from the data directory of any node", null));
+                        "There is no file " + clusterFile + ". Copy 'cluster' from the data directory of any node",
+                        null));
         ClusterFile list = ClusterFile.parse(clusterFile, text);
         int last = Stream.concat(
                         list.nodes().stream().map(NodeEntry::id),
@@ -75,7 +76,8 @@ public final class ClusterJoinClient {
                 .mapToInt(id -> Integer.parseInt(id.substring("voter-".length())))
                 .max()
                 .orElse(0);
-        return new ClusterJoinClient(data, list, findInterruptedJoin(data).orElse("voter-" + (last + 1)), host, port, false);
+        return new ClusterJoinClient(
+                data, list, findInterruptedJoin(data).orElse("voter-" + (last + 1)), host, port, false);
     }
 
     /** Returns the node name of an interrupted join, so that it can resume. */
@@ -154,23 +156,26 @@ public final class ClusterJoinClient {
     }
 
     private JoinResponses requestFiles(PeerConnections connections, RaftMembership membership) throws IOException {
-        ByteString request = PeerRpc.encodeRequest(JoinRequestHandler.TOPIC, node.id().getBytes(StandardCharsets.UTF_8));
+        ByteString request =
+                PeerRpc.encodeRequest(JoinRequestHandler.TOPIC, node.id().getBytes(StandardCharsets.UTF_8));
         Map<String, Map<String, byte[]>> filesByMember = new TreeMap<>();
         for (var peer : membership.others(node.id())) {
             try {
-                byte[] ciphertext = connections.request(membership.ledgerGroup(), peer.getId(), request, REQUEST_TIMEOUT)
+                byte[] ciphertext = connections
+                        .request(membership.ledgerGroup(), peer.getId(), request, REQUEST_TIMEOUT)
                         .toByteArray();
                 filesByMember.put(
                         peer.getId().toString(),
-                        JoinRequestHandler.decode(node.id(), key.unwrap(ciphertext, JoinRequestHandler.info(node.id()))));
+                        JoinRequestHandler.decode(
+                                node.id(), key.unwrap(ciphertext, JoinRequestHandler.info(node.id()))));
             } catch (IOException | LedgerException.Unreadable failure) {
                 continue; // unreachable, has not applied the change yet, or sent an invalid response
             }
         }
         String clusterFileName = ClusterFile.pathIn(data).getFileName().toString();
         filesByMember.values().removeIf(files -> !files.containsKey(clusterFileName));
-        JoinGroupKeyNormalizer groupKeys =
-                new JoinGroupKeyNormalizer(new GroupKeyRing.Member(node.id(), directory, key), ClusterFile.pathIn(data));
+        JoinGroupKeyNormalizer groupKeys = new JoinGroupKeyNormalizer(
+                new GroupKeyRing.Member(node.id(), directory, key), ClusterFile.pathIn(data));
         groupKeys.normalize(filesByMember);
         Predicate<String> critical = renewal ? clusterFileName::equals : JoinRequestHandler::isCritical;
         return new JoinResponses(filesByMember, critical.or(groupKeys.path()::equals));
@@ -201,7 +206,10 @@ public final class ClusterJoinClient {
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             boolean voterFile = file.getKey().startsWith(node.id() + "/");
             boolean empty = file.getKey().equals(JoinRequestHandler.ACCOUNTS) && file.getValue().length == 0;
-            if (!file.getKey().equals(last) && (voterFile || !renewal) && !empty && !logKeys.isLogKeyFile(file.getKey())) {
+            if (!file.getKey().equals(last)
+                    && (voterFile || !renewal)
+                    && !empty
+                    && !logKeys.isLogKeyFile(file.getKey())) {
                 Path target = data.resolve(file.getKey());
                 Files.createDirectories(target.getParent());
                 VoterDirectory.writeDurably(target, file.getValue());

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.verify.KeyEvent;
@@ -58,7 +58,8 @@ final class ClusterLogKeyManager {
 
     private volatile Consumer<List<VerifierKey>> changeListener = signing -> {};
 
-    ClusterLogKeyManager(Path data, ClusterNodeRegistry nodes, VoterSlot slot, GroupKeyManager keys, boolean followsLog) {
+    ClusterLogKeyManager(
+            Path data, ClusterNodeRegistry nodes, VoterSlot slot, GroupKeyManager keys, boolean followsLog) {
         this.data = data;
         this.nodes = nodes;
         this.slot = slot;
@@ -171,7 +172,8 @@ final class ClusterLogKeyManager {
         return activeSuccessor(events, key, new HashSet<>());
     }
 
-    private static Optional<VerifierKey> activeSuccessor(List<KeyEvent> events, VerifierKey key, Set<VerifierKey> visited) {
+    private static Optional<VerifierKey> activeSuccessor(
+            List<KeyEvent> events, VerifierKey key, Set<VerifierKey> visited) {
         if (!isRetired(events, key)) {
             return Optional.of(key);
         }
@@ -208,7 +210,8 @@ final class ClusterLogKeyManager {
         List<String> others = peerIds();
         for (String other : others) {
             try {
-                byte[] rejection = messaging.request(other, NEXT_KEY_TOPIC, encryptFor(other, next.file(), announcement), REQUEST_TIMEOUT);
+                byte[] rejection = messaging.request(
+                        other, NEXT_KEY_TOPIC, encryptFor(other, next.file(), announcement), REQUEST_TIMEOUT);
                 if (rejection.length > 0) {
                     failures.add(other + " rejects it: " + new String(rejection, StandardCharsets.UTF_8));
                 }
@@ -260,7 +263,9 @@ final class ClusterLogKeyManager {
         if (localFile.isPresent()) {
             return localFile.get();
         }
-        String file = keySlot.findCurrentKey().filter(expected::equals).isPresent() ? keySlot.current() : keySlot.newFileName();
+        String file = keySlot.findCurrentKey().filter(expected::equals).isPresent()
+                ? keySlot.current()
+                : keySlot.newFileName();
         Path target = slot.directory().logKey(file);
         VoterDirectory.writeDurably(passwordOf(target), files.get(PASSWORD)); // first: without it the key would be lost
         VoterDirectory.writeDurably(target, files.get(KEY));
@@ -285,7 +290,8 @@ final class ClusterLogKeyManager {
                 KEY, VoterDirectory.read(key).orElseThrow(),
                 PASSWORD, VoterDirectory.read(passwordOf(key)).orElseThrow(),
                 RECORD, record);
-        return MemberKey.wrap(MemberKey.publicKey(target.certificate()), info(member), JoinRequestHandler.encode(files));
+        return MemberKey.wrap(
+                MemberKey.publicKey(target.certificate()), info(member), JoinRequestHandler.encode(files));
     }
 
     private Map<String, byte[]> decrypt(byte[] ciphertext) throws IOException {
@@ -307,7 +313,8 @@ final class ClusterLogKeyManager {
         if (keys.logKey().isEmpty()) {
             throw new LedgerException.Unavailable(slot.id() + " has no log signing key either", null);
         }
-        LogKeyFiles keySlot = new LogKeyFiles(data, SignatureAlgorithm.of(fields[1]).orElseThrow());
+        LogKeyFiles keySlot =
+                new LogKeyFiles(data, SignatureAlgorithm.of(fields[1]).orElseThrow());
         return encryptFor(fields[0], keySlot.current(), EMPTY);
     }
 
@@ -318,8 +325,10 @@ final class ClusterLogKeyManager {
             LogKeyFiles keySlot = new LogKeyFiles(data, algorithm);
             if (keySlot.findCurrentKey().isPresent() && !keySlot.isInToken()) {
                 expectedKey(keySlot, events)
-                        .filter(expected -> keySlot.findFile(expected, slot.directory()).isEmpty())
-                        .ifPresent(expected -> peerIds().stream().anyMatch(other -> tryFetch(keySlot, expected, other)));
+                        .filter(expected ->
+                                keySlot.findFile(expected, slot.directory()).isEmpty())
+                        .ifPresent(
+                                expected -> peerIds().stream().anyMatch(other -> tryFetch(keySlot, expected, other)));
             }
         }
         reconcile(List.of());
@@ -334,7 +343,10 @@ final class ClusterLogKeyManager {
         try {
             byte[] request = (slot.id() + "\n" + keySlot.algorithm().label()).getBytes(StandardCharsets.UTF_8);
             install(keySlot, decrypt(messaging.request(other, CURRENT_KEY_TOPIC, request, REQUEST_TIMEOUT)), expected);
-            LOG.info("{} gave this node the log's key ({})", other, keySlot.algorithm().label());
+            LOG.info(
+                    "{} gave this node the log's key ({})",
+                    other,
+                    keySlot.algorithm().label());
             return true;
         } catch (IOException | LedgerException failure) {
             LOG.debug("{} provided no key", other, failure);

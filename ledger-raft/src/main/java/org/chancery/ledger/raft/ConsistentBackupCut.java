@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.Leaf;
+import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.SiblingLogs;
@@ -38,7 +38,8 @@ final class ConsistentBackupCut {
     private final CheckpointNote main;
 
     /** @param previous the existing backup being extended */
-    ConsistentBackupCut(BackupSource source, List<SideLedgerDirectory> sides, BackupDirectory previous) throws IOException {
+    ConsistentBackupCut(BackupSource source, List<SideLedgerDirectory> sides, BackupDirectory previous)
+            throws IOException {
         this.source = source;
         for (SideLedgerDirectory side : sides) {
             sizes.put(side.name(), 0L);
@@ -53,7 +54,8 @@ final class ConsistentBackupCut {
         }
         scanned.put(MAIN, source.size(MAIN));
         current = captureCommittedSizes(sides);
-        if (!current) { // the local main ledger may lag behind its shards: include them only as far as it references them
+        if (!current) { // the local main ledger may lag behind its shards: include them only as far as it references
+            // them
             Map<String, byte[]> files = previous.manifest().map(previous::files).orElseGet(TreeMap::new);
             sizes.replaceAll((name, size) -> BackupDirectory.cut(files, name).orElse(0L));
             scanned.replaceAll((name, size) -> sizes.getOrDefault(name, 0L));
@@ -110,7 +112,8 @@ final class ConsistentBackupCut {
         if (current && TransitionParser.areWithheld(record)) {
             throw new IOException("a concurrent entry is too long to expose its citations; repeat the command");
         }
-        for (Map.Entry<String, Long> cited : TransitionParser.lastCitedLeaves(record).entrySet()) {
+        for (Map.Entry<String, Long> cited :
+                TransitionParser.lastCitedLeaves(record).entrySet()) {
             if (!cited.getKey().equals(MAIN_CITATION_NAME)) {
                 include(cited.getKey(), cited.getValue() + 1);
             }

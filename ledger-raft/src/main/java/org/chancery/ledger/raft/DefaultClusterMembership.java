@@ -15,10 +15,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.NodeRole;
-import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.SignedApproval;
 import org.chancery.ledger.raft.ClusterFile.NodeEntry;
 import org.chancery.ledger.verify.TransitionParser;
@@ -79,7 +79,8 @@ final class DefaultClusterMembership implements ClusterMembership {
 
     @Override
     public SignedApproval propose(MembershipChange change, String personId) {
-        return SignedMembershipChange.propose(nodes.current().origin(), change, personId, slot.id(), keys.memberKey(slot.id()));
+        return SignedMembershipChange.propose(
+                nodes.current().origin(), change, personId, slot.id(), keys.memberKey(slot.id()));
     }
 
     @Override
@@ -125,21 +126,26 @@ final class DefaultClusterMembership implements ClusterMembership {
 
     @Override
     public Optional<Rejection> validate(MembershipChange change, SignedApproval proposed, SignedApproval confirmed) {
-        return toSignedChange(change, proposed, confirmed).validate(nodes.current()).or(() -> validate(change));
+        return toSignedChange(change, proposed, confirmed)
+                .validate(nodes.current())
+                .or(() -> validate(change));
     }
 
-    private SignedMembershipChange toSignedChange(MembershipChange change, SignedApproval proposed, SignedApproval confirmed) {
+    private SignedMembershipChange toSignedChange(
+            MembershipChange change, SignedApproval proposed, SignedApproval confirmed) {
         return new SignedMembershipChange(nodes.current().origin(), change, proposed, confirmed);
     }
 
     @Override
-    public Map<String, Object> transitionFields(MembershipChange change, SignedApproval proposed, SignedApproval confirmed) {
+    public Map<String, Object> transitionFields(
+            MembershipChange change, SignedApproval proposed, SignedApproval confirmed) {
         Map<String, Object> fields =
                 new TreeMap<>(toSignedChange(change, proposed, confirmed).toFields());
         if (MembershipChangeApplier.revokesKey(change)) {
             try {
-                GroupKeyRing.WrappedGeneration groupKey = GroupKeyRing.newGeneration(MembershipChangeApplier.apply(nodes.current(), change).nodes().stream()
-                        .collect(Collectors.toMap(NodeEntry::id, NodeEntry::certificate)));
+                GroupKeyRing.WrappedGeneration groupKey = GroupKeyRing.newGeneration(
+                        MembershipChangeApplier.apply(nodes.current(), change).nodes().stream()
+                                .collect(Collectors.toMap(NodeEntry::id, NodeEntry::certificate)));
                 fields.put(GENERATION, groupKey.generation());
                 fields.put(KEYS, groupKey.wrapped());
             } catch (MembershipChangeApplier.RejectedException e) {
@@ -201,9 +207,13 @@ final class DefaultClusterMembership implements ClusterMembership {
             }
             Optional<Rejection> rejection = signed.get().validate(list);
             if (rejection.isPresent()) {
-                throw new MembershipChangeApplier.RejectedException(rejection.get().code(), rejection.get().details());
+                throw new MembershipChangeApplier.RejectedException(
+                        rejection.get().code(), rejection.get().details());
             }
-            apply(signed.get().change(), MembershipChangeApplier.apply(list, signed.get().change()), parseGroupKey(fields));
+            apply(
+                    signed.get().change(),
+                    MembershipChangeApplier.apply(list, signed.get().change()),
+                    parseGroupKey(fields));
         } catch (MembershipChangeApplier.RejectedException e) {
             LOG.error(
                     "Ignoring an invalid membership change in the log: {}. Find out which node wrote it, and"
@@ -212,7 +222,8 @@ final class DefaultClusterMembership implements ClusterMembership {
         }
     }
 
-    private void apply(MembershipChange change, ClusterFile next, Optional<GroupKeyRing.WrappedGeneration> groupKey) throws MembershipChangeApplier.RejectedException {
+    private void apply(MembershipChange change, ClusterFile next, Optional<GroupKeyRing.WrappedGeneration> groupKey)
+            throws MembershipChangeApplier.RejectedException {
         boolean stays = next.findNode(slot.id()).isPresent();
         if (MembershipChangeApplier.revokesKey(change)
                 && !groupKey.map(key -> key.wrapped().keySet())

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.log.ReceiptFactory;
 import org.chancery.ledger.raft.SideLedgerProgress.IndexedAnchor;
@@ -83,8 +83,9 @@ final class DefaultSideLedgerService implements SideLedgerService {
     @Override
     public Map<String, Object> addLedgerFields(String name) {
         List<String> voters = initialVoters(name);
-        long ready =
-                voters.stream().filter(voter -> canCreate(voter, TOPIC, PROBE_TIMEOUT)).count();
+        long ready = voters.stream()
+                .filter(voter -> canCreate(voter, TOPIC, PROBE_TIMEOUT))
+                .count();
         if (ready <= voters.size() / 2) {
             throw new LedgerException.NoQuorum(ready + " of " + voters.size() + " nodes can create another ledger now");
         }
@@ -98,8 +99,9 @@ final class DefaultSideLedgerService implements SideLedgerService {
                 .filter(voter -> !canCreate(voter, SHARD_TOPIC, SHARD_PROBE_TIMEOUT))
                 .toList();
         if (!unavailable.isEmpty()) {
-            throw new LedgerException.NoQuorum("adding a shard requires all nodes, and these are unreachable or run an older"
-                    + " version: " + String.join(", ", unavailable));
+            throw new LedgerException.NoQuorum(
+                    "adding a shard requires all nodes, and these are unreachable or run an older" + " version: "
+                            + String.join(", ", unavailable));
         }
         return Map.of("name", name, "voters", voters, SHARD, true);
     }

@@ -20,8 +20,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
-import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -122,7 +122,8 @@ final class FastFailoverDetector implements AutoCloseable {
     /** Returns whether a connection to the address is actively refused. */
     static boolean refusesConnection(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), (int) PROBE_TIMEOUT.toMillis());
+            socket.connect(
+                    new InetSocketAddress(address.getHostString(), address.getPort()), (int) PROBE_TIMEOUT.toMillis());
             return false;
         } catch (IOException e) {
             return e instanceof ConnectException;

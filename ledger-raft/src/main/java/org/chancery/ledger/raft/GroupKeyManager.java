@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import org.apache.ratis.conf.Parameters;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.GroupCipher.Rotation;
+import org.chancery.ledger.IncompleteKeyRotationException;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.IncompleteKeyRotationException;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.Pkcs11SigningKey;
@@ -69,7 +69,8 @@ final class GroupKeyManager {
     void distribute() {
         readLogKey();
         memberKeys = readMemberKeys();
-        localCertificates = memberKeys.values().stream().map(MemberKey::certificate).collect(Collectors.toUnmodifiableSet());
+        localCertificates =
+                memberKeys.values().stream().map(MemberKey::certificate).collect(Collectors.toUnmodifiableSet());
         groupKeys = GroupKeyRing.distribute(members(), hasLog());
     }
 
@@ -89,7 +90,9 @@ final class GroupKeyManager {
             return Optional.of(withAdditionalKeys(distributeLogKey()));
         }
         try {
-            return missingAlgorithms().isEmpty() ? Optional.of(withAdditionalKeys(distributeLogKey())) : Optional.empty();
+            return missingAlgorithms().isEmpty()
+                    ? Optional.of(withAdditionalKeys(distributeLogKey()))
+                    : Optional.empty();
         } catch (LedgerException.Unavailable unreadable) {
             LOG.warn("{} Requesting the key from the other nodes", unreadable.getMessage());
             return Optional.empty();
@@ -221,7 +224,8 @@ final class GroupKeyManager {
     /** Returns the voter's mutual TLS parameters. */
     Parameters tls(String voter) {
         return MemberTls.parameters(
-                memberKeys.get(voter), () -> cluster.map(ClusterNodeRegistry::trustedCertificates).orElseGet(() -> localCertificates));
+                memberKeys.get(voter),
+                () -> cluster.map(ClusterNodeRegistry::trustedCertificates).orElseGet(() -> localCertificates));
     }
 
     MemberKey memberKey(String voter) {
@@ -263,7 +267,8 @@ final class GroupKeyManager {
                             + " start again. If no copy is left: ./chancery keys lost (docs/how-to/manage-keys.md).",
                     null);
         }
-        LogSigningKeys key = LogSigningKeys.open(found.orElse(slots.getFirst()).directory().logKey(file), origin);
+        LogSigningKeys key =
+                LogSigningKeys.open(found.orElse(slots.getFirst()).directory().logKey(file), origin);
         slots.stream()
                 .map(slot -> slot.directory().logKey(file))
                 .filter(Files::notExists)

@@ -51,7 +51,8 @@ final class GroupKeyRing {
      * @throws LedgerException.Unavailable if it does not
      */
     static GroupKeyRing distribute(List<Member> members, boolean hasEntries) {
-        List<Map<Long, byte[]>> readable = members.stream().map(GroupKeyRing::read).toList();
+        List<Map<Long, byte[]>> readable =
+                members.stream().map(GroupKeyRing::read).toList();
         Map<Long, byte[]> all = new LinkedHashMap<>();
         // The member with the most generations defines their order.
         readable.stream()
@@ -126,7 +127,8 @@ final class GroupKeyRing {
         String own = Optional.ofNullable(generation.wrapped().get(member.id()))
                 .orElseThrow(() -> new LedgerException.Unreadable(
                         "The group's key " + generation.generation() + " is not wrapped for " + member.id(), null));
-        byte[] secret = member.key().unwrap(Base64.getDecoder().decode(own), info(generation.generation(), member.id()));
+        byte[] secret =
+                member.key().unwrap(Base64.getDecoder().decode(own), info(generation.generation(), member.id()));
         Map<Long, byte[]> all = new LinkedHashMap<>(generations);
         all.put(id, secret);
         write(all, List.of(member));
@@ -137,7 +139,8 @@ final class GroupKeyRing {
     byte[] fileFor(String member, X509Certificate certificate) {
         byte[] publicKey = MemberKey.publicKey(certificate);
         StringBuilder file = new StringBuilder(HEADER).append('\n');
-        generations.forEach((id, secret) -> appendLine(file, HexFormat.of().toHexDigits(id), member, publicKey, secret));
+        generations.forEach(
+                (id, secret) -> appendLine(file, HexFormat.of().toHexDigits(id), member, publicKey, secret));
         return file.toString().getBytes(StandardCharsets.US_ASCII);
     }
 

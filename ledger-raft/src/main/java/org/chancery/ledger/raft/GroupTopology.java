@@ -74,7 +74,8 @@ final class GroupTopology {
         if (!file.origin().equals(config.origin())) {
             throw new LedgerException.Unavailable(
                     config.data() + " belongs to the cluster of the log " + file.origin() + ", not of "
-                            + config.origin() + ". Nothing was started; set chancery.origin, or use the right directory",
+                            + config.origin()
+                            + ". Nothing was started; set chancery.origin, or use the right directory",
                     null);
         }
         List<VoterSlot> localVoters = file.nodes().stream()
@@ -165,8 +166,8 @@ final class GroupTopology {
      */
     Predicate<RaftGroupId> established(RaftMembership membership, Stream<LogStore> stores) {
         if (!isStandalone()) {
-            boolean bootstrapping =
-                    localVoters.stream().allMatch(slot -> Files.exists(slot.directory().bootstrapMarker()));
+            boolean bootstrapping = localVoters.stream()
+                    .allMatch(slot -> Files.exists(slot.directory().bootstrapMarker()));
             return group -> !bootstrapping;
         }
         Set<RaftGroupId> established = localVoters.stream()
@@ -180,7 +181,8 @@ final class GroupTopology {
             established.add(membership.ledgerGroup());
         }
         if (established(
-                membership.subjectKeyGroup(), localVoters.stream().anyMatch(slot -> SubjectKeyStateMachine.isInitialized(slot.directory())))) {
+                membership.subjectKeyGroup(),
+                localVoters.stream().anyMatch(slot -> SubjectKeyStateMachine.isInitialized(slot.directory())))) {
             established.add(membership.subjectKeyGroup());
         }
         return established::contains;
@@ -191,10 +193,12 @@ final class GroupTopology {
      * all were restored from a backup and start a new Raft log together.
      */
     private boolean established(RaftGroupId group, boolean hasAppliedState) {
-        List<RaftGroupStorage> storages =
-                localVoters.stream().map(slot -> new RaftGroupStorage(slot.directory(), group)).toList();
+        List<RaftGroupStorage> storages = localVoters.stream()
+                .map(slot -> new RaftGroupStorage(slot.directory(), group))
+                .toList();
         long withEntries = storages.stream()
-                .filter(storage -> RaftLogFiles.firstIndex(storage.logDirectory()).isPresent())
+                .filter(storage ->
+                        RaftLogFiles.firstIndex(storage.logDirectory()).isPresent())
                 .count();
         return (hasAppliedState || withEntries > localVoters.size() / 2)
                 && storages.stream().anyMatch(RaftGroupStorage::hasVoteRecord);

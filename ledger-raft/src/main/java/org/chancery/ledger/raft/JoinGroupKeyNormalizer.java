@@ -39,18 +39,22 @@ record JoinGroupKeyNormalizer(GroupKeyRing.Member self, Path clusterFile) {
         responses.forEach((member, files) -> {
             if (!removed.contains(member)) {
                 files.computeIfPresent(
-                        path(), (path, file) -> remainingKeys.computeIfAbsent(GroupKeyRing.unwrapFile(self, file), same -> file));
+                        path(),
+                        (path, file) ->
+                                remainingKeys.computeIfAbsent(GroupKeyRing.unwrapFile(self, file), same -> file));
             }
         });
         if (remainingKeys.size() != 1) {
             responses.keySet().removeAll(removed);
             return;
         }
-        remainingKeys.forEach((keys, file) -> removed.forEach(member -> responses.get(member)
+        remainingKeys.forEach((keys, file) -> removed.forEach(member -> responses
+                .get(member)
                 .computeIfPresent(
                         path(),
-                        (path, own) ->
-                                Collections.indexOfSubList(keys, GroupKeyRing.unwrapFile(self, own)) == 0 ? file : own)));
+                        (path, own) -> Collections.indexOfSubList(keys, GroupKeyRing.unwrapFile(self, own)) == 0
+                                ? file
+                                : own)));
     }
 
     /** Uses the member's own node list, so that no member can disqualify another. */

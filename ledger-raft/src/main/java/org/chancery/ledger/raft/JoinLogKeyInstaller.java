@@ -34,17 +34,25 @@ record JoinLogKeyInstaller(Path data, String id) {
         for (SignatureAlgorithm algorithm : SignatureAlgorithm.values()) {
             LogKeyFiles keyFiles = new LogKeyFiles(data, algorithm);
             keyFiles.publishedKey().ifPresent(key -> {
-                String file = findInResponses(keyFiles, key, responses, directory).orElseGet(keyFiles::newFileName);
-                keyFiles.switchTo(new LogKeyFiles.PendingKey(file, key), key, directory); // deletes any other key files that were sent
+                String file =
+                        findInResponses(keyFiles, key, responses, directory).orElseGet(keyFiles::newFileName);
+                keyFiles.switchTo(
+                        new LogKeyFiles.PendingKey(file, key),
+                        key,
+                        directory); // deletes any other key files that were sent
             });
         }
     }
 
     private Optional<String> findInResponses(
-            LogKeyFiles keyFiles, VerifierKey key, Collection<Map<String, byte[]>> responses, VoterDirectory directory) {
+            LogKeyFiles keyFiles,
+            VerifierKey key,
+            Collection<Map<String, byte[]>> responses,
+            VoterDirectory directory) {
         for (Map<String, byte[]> files : responses) {
             files.forEach((path, bytes) -> {
-                if (path.startsWith(keysPrefix()) && keyFiles.isKeyFile(path.substring(keysPrefix().length()))) {
+                if (path.startsWith(keysPrefix())
+                        && keyFiles.isKeyFile(path.substring(keysPrefix().length()))) {
                     VoterDirectory.writeDurably(data.resolve(path), bytes);
                 }
             });

@@ -56,7 +56,8 @@ record JoinRequestHandler(Path data, ClusterNodeRegistry nodes, VoterDirectory v
                 .filter(file -> name(file).endsWith(".csv"))
                 .forEach(file -> files.put(CALENDARS + file.getFileName(), read(file)));
         logKeys(voterDirectory.keys()).forEach(file -> files.put(directory + file.getFileName(), read(file)));
-        files.put(directory + voterDirectory.groupKeys().getFileName(), keys.groupKeysFor(node.id(), node.certificate()));
+        files.put(
+                directory + voterDirectory.groupKeys().getFileName(), keys.groupKeysFor(node.id(), node.certificate()));
         files.put(ClusterFile.pathIn(data).getFileName().toString(), list.text().getBytes(StandardCharsets.UTF_8));
         return encode(files);
     }
@@ -72,8 +73,8 @@ record JoinRequestHandler(Path data, ClusterNodeRegistry nodes, VoterDirectory v
     }
 
     private static List<Path> sharedFiles(Path data) {
-        return listFiles(data).filter(
-                        file -> !name(file).startsWith("node.") && !name(file).startsWith("group."))
+        return listFiles(data)
+                .filter(file -> !name(file).startsWith("node.") && !name(file).startsWith("group."))
                 .filter(file -> !name(file).equals(LedgerBackup.SETTINGS))
                 .toList();
     }
@@ -90,8 +91,8 @@ record JoinRequestHandler(Path data, ClusterNodeRegistry nodes, VoterDirectory v
             return files
                     .filter(Files::isRegularFile)
                     .filter(file -> !name(file).endsWith(".new") && !name(file).endsWith(".tmp"))
-                    .filter(file ->
-                            file.toFile().length() <= MAX_FILE_BYTES || name(file).equals(ACCOUNTS))
+                    .filter(file -> file.toFile().length() <= MAX_FILE_BYTES
+                            || name(file).equals(ACCOUNTS))
                     .toList()
                     .stream();
         } catch (IOException e) {

@@ -34,7 +34,8 @@ record JoinResponses(Map<String, Map<String, byte[]>> responses, Predicate<Strin
     /** Drops files that too few members sent, so that a single member cannot plant any file. */
     private Map<String, byte[]> withoutUnconfirmed(Map<String, byte[]> files, int needed) {
         Map<String, byte[]> confirmed = new TreeMap<>(files);
-        confirmed.entrySet()
+        confirmed
+                .entrySet()
                 .removeIf(file -> responses.values().stream()
                                 .filter(other -> Arrays.equals(other.get(file.getKey()), file.getValue()))
                                 .count()
@@ -47,7 +48,10 @@ record JoinResponses(Map<String, Map<String, byte[]>> responses, Predicate<Strin
      */
     String describeDifferences() {
         Map<String, Map<Optional<ByteBuffer>, TreeSet<String>>> versionsByFile = new TreeMap<>();
-        responses.values().forEach(files -> criticalFiles(files).keySet().forEach(file -> versionsByFile.put(file, new HashMap<>())));
+        responses
+                .values()
+                .forEach(files ->
+                        criticalFiles(files).keySet().forEach(file -> versionsByFile.put(file, new HashMap<>())));
         versionsByFile.forEach((file, versions) -> responses.forEach((member, files) -> versions.computeIfAbsent(
                         Optional.ofNullable(files.get(file)).map(ByteBuffer::wrap), version -> new TreeSet<>())
                 .add(member)));

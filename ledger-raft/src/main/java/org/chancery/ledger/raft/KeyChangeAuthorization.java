@@ -17,8 +17,8 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.KeyEvent;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.KeyOfficers;
+import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
@@ -48,7 +48,8 @@ public final class KeyChangeAuthorization {
      * @param required number of distinct officers required
      * @throws LedgerException.Unavailable if there are too few, or one is not an active officer
      */
-    static KeyChangeAuthorization of(String origin, Path officersFile, List<LogKeyAdmin.Officer> officers, int required) {
+    static KeyChangeAuthorization of(
+            String origin, Path officersFile, List<LogKeyAdmin.Officer> officers, int required) {
         List<VerifierKey> active = activeOfficers(officersFile);
         List<Signatory> signatories = new ArrayList<>();
         for (LogKeyAdmin.Officer officer : officers) {
@@ -94,7 +95,8 @@ public final class KeyChangeAuthorization {
         String signedText = KeyEvent.signingText(origin, events);
         String authority = signatories.stream()
                 .map(one -> "{\"key\":\"" + one.verifierKey().text() + "\",\"signature\":\""
-                        + Base64.getEncoder().encodeToString(one.key().sign(signedText.getBytes(StandardCharsets.UTF_8)))
+                        + Base64.getEncoder()
+                                .encodeToString(one.key().sign(signedText.getBytes(StandardCharsets.UTF_8)))
                         + "\"}")
                 .collect(Collectors.joining(",", "[", "]"));
         // Include the signatures, or a compromised member could predict the id and claim it first.

@@ -13,8 +13,8 @@ import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.verify.KeyEvent;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.KeyOfficers;
+import org.chancery.ledger.verify.MalformedTextException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +47,8 @@ final class KeyEntryIndex {
 
     /** Parses the entry to be sure, since a case's public fact may contain the marker. */
     boolean isKeyEntry(byte[] publicPart) {
-        return mayBeKeyEntry(publicPart) && !KeyEvent.findAll(text(publicPart), origin).isEmpty();
+        return mayBeKeyEntry(publicPart)
+                && !KeyEvent.findAll(text(publicPart), origin).isEmpty();
     }
 
     /** Attaches the voter's log. If the index file is missing, scans the whole log once. */
@@ -81,7 +82,8 @@ final class KeyEntryIndex {
             write();
         }
         if (readOfficers(officersFile)
-                .filter(known -> known.authorizedEvents(text(publicPart), origin, index).isEmpty())
+                .filter(known ->
+                        known.authorizedEvents(text(publicPart), origin, index).isEmpty())
                 .isPresent()) {
             LOG.error(
                     "Entry {} changes the log's keys but was not authorised by the officers in {}. It is ignored."
@@ -110,7 +112,8 @@ final class KeyEntryIndex {
                 .flatMap(id -> log.find(id).stream())
                 .map(AppendResult::index)
                 .sorted()
-                .forEach(index -> events.addAll(authorizedEvents(index, log.leaf(index).publicPart())));
+                .forEach(index ->
+                        events.addAll(authorizedEvents(index, log.leaf(index).publicPart())));
         return events;
     }
 

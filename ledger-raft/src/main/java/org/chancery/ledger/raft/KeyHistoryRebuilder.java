@@ -10,13 +10,13 @@ import java.util.function.Consumer;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.verify.KeyAuthority;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.KeyOfficers;
+import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierTrust;
 
 /** Rebuilds a lost {@code log.keys} from the log's entries; see {@link LogKeyAdmin#rebuildHistory}. */
@@ -89,9 +89,10 @@ public final class KeyHistoryRebuilder {
 
     /** Filters out entries that the holder of a stolen key could have written to retire other keys. */
     private static boolean isAuthorized(VerifierTrust trust, String receipt) {
-        List<KeyAuthority> authorities = trust.withHistory(new KeyHistory(List.of(receipt))).revocations().events().stream()
-                .map(change -> change.authority())
-                .toList();
+        List<KeyAuthority> authorities =
+                trust.withHistory(new KeyHistory(List.of(receipt))).revocations().events().stream()
+                        .map(change -> change.authority())
+                        .toList();
         return !authorities.isEmpty() && authorities.stream().allMatch(KeyAuthority.Authorized.class::isInstance);
     }
 
@@ -100,8 +101,8 @@ public final class KeyHistoryRebuilder {
             return KeyOfficers.parse(Files.readString(file));
         } catch (IOException | MalformedTextException e) {
             throw new LedgerException.Unavailable(
-                    "log.keys was not rebuilt: " + file + " must list the officers who may authorise key changes, including"
-                            + " former officers.",
+                    "log.keys was not rebuilt: " + file
+                            + " must list the officers who may authorise key changes, including" + " former officers.",
                     e);
         }
     }

@@ -23,7 +23,9 @@ record KeyRetirement(KeyEvent.Added added, Optional<Instant> compromisedSince) {
      * @param history the log's key events so far
      */
     List<List<KeyEvent>> records(List<KeyEvent> history) {
-        return compromisedSince.isPresent() ? List.of(retirementEvents(history), List.of(added)) : List.of(List.of(added), retirementEvents(history));
+        return compromisedSince.isPresent()
+                ? List.of(retirementEvents(history), List.of(added))
+                : List.of(List.of(added), retirementEvents(history));
     }
 
     /**

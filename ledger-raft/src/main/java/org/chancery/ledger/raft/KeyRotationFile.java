@@ -39,7 +39,10 @@ record KeyRotationFile(Path data) {
         rotations.add(new Rotation(key, reason, voters.stream().sorted().toList()));
         VoterDirectory.writeDurably(
                 file(),
-                rotations.stream().map(KeyRotationFile::format).collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8));
+                rotations.stream()
+                        .map(KeyRotationFile::format)
+                        .collect(Collectors.joining())
+                        .getBytes(StandardCharsets.UTF_8));
     }
 
     private static String format(Rotation rotation) {

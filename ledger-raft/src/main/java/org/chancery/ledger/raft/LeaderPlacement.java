@@ -42,7 +42,12 @@ final class LeaderPlacement implements AutoCloseable {
     private int pollsAsStandby;
     private volatile boolean closed;
 
-    LeaderPlacement(RaftVoter voter, SideLedgerRegistry sideLedgers, ClusterNodeRegistry nodes, PeerRpc rpc, VoterDirectory directory) {
+    LeaderPlacement(
+            RaftVoter voter,
+            SideLedgerRegistry sideLedgers,
+            ClusterNodeRegistry nodes,
+            PeerRpc rpc,
+            VoterDirectory directory) {
         this.sideLedgers = sideLedgers;
         this.nodes = nodes;
         this.directory = directory;
@@ -92,8 +97,13 @@ final class LeaderPlacement implements AutoCloseable {
         RaftPeerId self = RaftPeerId.valueOf(voter.id());
         RaftPeerId leader = group.getInfo().getLeaderId();
         Thread previous = transfers.get(name);
-        if (leader != null && !leader.equals(self) && !sideLedgers.isShard(group) && (previous == null || !previous.isAlive())) {
-            transfers.put(name, Thread.ofPlatform().daemon().name("take-lead").start(() -> requestLeadership(group, leader, self)));
+        if (leader != null
+                && !leader.equals(self)
+                && !sideLedgers.isShard(group)
+                && (previous == null || !previous.isAlive())) {
+            transfers.put(
+                    name,
+                    Thread.ofPlatform().daemon().name("take-lead").start(() -> requestLeadership(group, leader, self)));
         }
     }
 

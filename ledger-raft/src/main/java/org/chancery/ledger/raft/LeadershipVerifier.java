@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
-import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerException;
 
 /**
  * Implements {@link ClusterMessaging#confirmLeadership}. Ratis's read index is unsuitable: it never reconfirms an
@@ -53,14 +53,15 @@ final class LeadershipVerifier {
 
     private boolean confirm(RaftServer.Division division) throws InterruptedException {
         long term = division.getInfo().getCurrentTerm();
-        boolean jointConsensus = !division.getRaftConf().getPreviousPeers().isEmpty(); // briefly, during a membership change
+        boolean jointConsensus =
+                !division.getRaftConf().getPreviousPeers().isEmpty(); // briefly, during a membership change
         if (!division.getInfo().isLeaderReady() || jointConsensus) {
             return false;
         }
         Collection<RaftPeer> voters = division.getRaftConf().getCurrentPeers();
         BlockingQueue<Boolean> responses = new LinkedBlockingQueue<>();
-        voters.forEach(voter ->
-                executor.execute(() -> responses.add(hasNoLaterTerm(voter.getId().toString(), term))));
+        voters.forEach(voter -> executor.execute(
+                () -> responses.add(hasNoLaterTerm(voter.getId().toString(), term))));
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         int missing = voters.size() / 2 + 1;
         for (int received = 0; received < voters.size() && missing > 0; received++) {

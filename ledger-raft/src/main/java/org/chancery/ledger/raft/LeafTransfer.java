@@ -14,9 +14,9 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
 
 /**
@@ -147,7 +147,8 @@ final class LeafTransfer {
                 0,
                 problem,
                 "Nothing more was copied. Compare the roots of the other voters and of the witnesses. If they agree with"
-                        + " the leader's, move the directory " + store.directory() + " away, keep it as evidence and start"
+                        + " the leader's, move the directory " + store.directory()
+                        + " away, keep it as evidence and start"
                         + " again: the voter then gets the whole log from the leader. Otherwise the leader's store is"
                         + " the one to move away");
     }

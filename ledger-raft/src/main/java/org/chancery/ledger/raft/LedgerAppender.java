@@ -10,8 +10,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.chancery.ledger.AppendResult;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.raft.ProposalBatcher.Request;
 
@@ -96,12 +96,14 @@ final class LedgerAppender {
         return new LeaderQuorumCheck(member.division(), running);
     }
 
-    private List<AppendResult> propose(LedgerReplica member, List<LedgerEntry> entries, long decisionTerm, long deadline) {
+    private List<AppendResult> propose(
+            LedgerReplica member, List<LedgerEntry> entries, long decisionTerm, long deadline) {
         List<Request> requests = new ArrayList<>(entries.size());
         List<Request> newRequests = new ArrayList<>(entries.size());
         for (LedgerEntry entry : entries) {
             AtomicBoolean first = new AtomicBoolean();
-            Request request = new Request(member, new EntryProposal(decisionTerm, entry), delivery.register(entry.id(), first));
+            Request request =
+                    new Request(member, new EntryProposal(decisionTerm, entry), delivery.register(entry.id(), first));
             requests.add(request);
             if (first.get()) {
                 newRequests.add(request);

@@ -17,8 +17,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Leaf;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.LogStore;
 
@@ -86,8 +86,10 @@ final class LedgerStateMachine extends DurableStateMachine {
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
         TransactionContext transaction = super.startTransaction(request);
-        List<EntryProposal> proposals = ProposalBatch.decode(request.getMessage().getContent());
-        return proposals.stream().anyMatch(one -> dispatcher.isWithdrawn(one.entry().id()))
+        List<EntryProposal> proposals =
+                ProposalBatch.decode(request.getMessage().getContent());
+        return proposals.stream()
+                        .anyMatch(one -> dispatcher.isWithdrawn(one.entry().id()))
                 ? transaction.setException(new ProposalBatcher.WithdrawnException())
                 : transaction.setStateMachineContext(proposals);
     }
@@ -99,7 +101,8 @@ final class LedgerStateMachine extends DurableStateMachine {
             if (!dispatcher.markProposed(proposals.get(i).entry().id())) {
                 proposals
                         .subList(0, i)
-                        .forEach(other -> dispatcher.unmarkProposed(other.entry().id()));
+                        .forEach(
+                                other -> dispatcher.unmarkProposed(other.entry().id()));
                 throw new ProposalBatcher.WithdrawnException();
             }
         }
@@ -131,7 +134,8 @@ final class LedgerStateMachine extends DurableStateMachine {
             failureListener.accept(e);
             throw e;
         } catch (RuntimeException e) {
-            failureListener.accept(new LedgerException.Unavailable("This voter cannot apply an entry of the log: " + e, e));
+            failureListener.accept(
+                    new LedgerException.Unavailable("This voter cannot apply an entry of the log: " + e, e));
             throw e;
         }
     }
@@ -142,7 +146,8 @@ final class LedgerStateMachine extends DurableStateMachine {
             if (proposal.decisionTerm() == term) {
                 records.add(proposal.entry());
             } else {
-                dispatcher.onRejected(proposal.entry().id(), new LedgerException.StaleTerm(proposal.decisionTerm(), term));
+                dispatcher.onRejected(
+                        proposal.entry().id(), new LedgerException.StaleTerm(proposal.decisionTerm(), term));
             }
         }
         long next = store.size();

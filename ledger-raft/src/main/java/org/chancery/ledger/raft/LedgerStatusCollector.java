@@ -34,7 +34,8 @@ record LedgerStatusCollector(
                 member.map(DivisionInfo::getCurrentTerm).orElse(0L),
                 member.map(DivisionInfo::getLeaderId).map(RaftPeerId::toString),
                 slots.stream().anyMatch(slot -> hasQuorum(group(slot, this::ledger))),
-                hasQuorum(group(slots.getFirst(), RaftVoter::subjectKeyGroup)), // keys are written through the first voter
+                hasQuorum(group(
+                        slots.getFirst(), RaftVoter::subjectKeyGroup)), // keys are written through the first voter
                 singleMachine,
                 viewer.head(shard),
                 membership.peers().stream().map(peer -> peer(peer, viewer)).toList());

@@ -21,14 +21,14 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.SubjectKeyStore;
-import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.witness.ClusterWitnessSetup;
-import org.chancery.ledger.witness.WitnessRegistry;
 import org.chancery.ledger.witness.LocalWitnessSetup;
+import org.chancery.ledger.witness.WitnessRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,15 +84,20 @@ public final class LocalVoterGroup implements AutoCloseable {
                 : ClusterWitnessSetup.start(config.data(), topology.nodeNumber(), keys.verifierKey(), clock, rpc);
         keyCoordinator.ifPresent(coordinator -> coordinator.keyManager().onChange(witnesses::setLogKeys));
         this.subjectKeys = new ReplicatedSubjectKeyStore(first(), config.appendTimeout(), this::isRunning);
-        this.diskMonitor = topology.isStandalone() ? Optional.empty() : Optional.of(new DiskSpaceMonitor(config.disk(), first(), this));
+        this.diskMonitor = topology.isStandalone()
+                ? Optional.empty()
+                : Optional.of(new DiskSpaceMonitor(config.disk(), first(), this));
     }
 
     /** Makes a cluster node apply membership changes from the log and serve join requests. */
     private void registerClusterHandlers(ClusterNodeRegistry nodes) {
         PeerRpc rpc = first().rpc();
         rpc.setObserver(new ClusterLogObserver(
-                new DefaultClusterMembership(nodes, first(), keys), keyCoordinator.orElseThrow().keyManager()));
-        rpc.registerHandler(JoinRequestHandler.TOPIC, new JoinRequestHandler(config.data(), nodes, first().directory(), keys)::handle);
+                new DefaultClusterMembership(nodes, first(), keys),
+                keyCoordinator.orElseThrow().keyManager()));
+        rpc.registerHandler(
+                JoinRequestHandler.TOPIC,
+                new JoinRequestHandler(config.data(), nodes, first().directory(), keys)::handle);
     }
 
     /**
@@ -104,7 +109,8 @@ public final class LocalVoterGroup implements AutoCloseable {
      *     without a log entry
      */
     public static LocalVoterGroup start(LedgerNodeConfig config) {
-        if (!ClusterBootstrapper.isNode(config.data())) { // in a cluster the log determines the key; see ClusterLogKeyManager
+        if (!ClusterBootstrapper.isNode(
+                config.data())) { // in a cluster the log determines the key; see ClusterLogKeyManager
             LogKeyRotation.requireAnnounced(config.data());
         }
         SigningAlgorithmChange.requireSettingsMatchLog(config);
@@ -120,7 +126,8 @@ public final class LocalVoterGroup implements AutoCloseable {
         return start(config, settings, clock, false);
     }
 
-    private static LocalVoterGroup start(LedgerNodeConfig config, RaftSettings settings, Clock clock, boolean changesKeys) {
+    private static LocalVoterGroup start(
+            LedgerNodeConfig config, RaftSettings settings, Clock clock, boolean changesKeys) {
         LocalVoterGroup group = new LocalVoterGroup(config, settings, clock, changesKeys);
         try {
             group.startAll();
@@ -140,7 +147,8 @@ public final class LocalVoterGroup implements AutoCloseable {
 
     /** Returns whether any voter in the data directory has ever opened a store. */
     public static boolean isInitialized(LedgerNodeConfig config) {
-        return GroupTopology.of(config).localVoters().stream().anyMatch(slot -> slot.directory().hasStore());
+        return GroupTopology.of(config).localVoters().stream()
+                .anyMatch(slot -> slot.directory().hasStore());
     }
 
     /** See {@link org.chancery.ledger.LedgerNode#rotateGroupKey}. */
@@ -152,7 +160,8 @@ public final class LocalVoterGroup implements AutoCloseable {
         ClusterFile.requireStandalone(
                 config.data(),
                 "Its group key is rotated whenever a node is removed or gets a new certificate (docs/how-to/run-a-cluster.md)");
-        return new GroupKeyManager(config, GroupTopology.of(config).localVoters(), Optional.empty()).rotateGroupKey(lost);
+        return new GroupKeyManager(config, GroupTopology.of(config).localVoters(), Optional.empty())
+                .rotateGroupKey(lost);
     }
 
     /** The ledger as this voter sees it. */
@@ -208,7 +217,8 @@ public final class LocalVoterGroup implements AutoCloseable {
         slot.stop();
         slot.directory().create();
         keys.distribute();
-        if (!topology.isStandalone() || LoopbackPorts.isFree(membership.get().address(voter).getPort())) {
+        if (!topology.isStandalone()
+                || LoopbackPorts.isFree(membership.get().address(voter).getPort())) {
             Predicate<RaftGroupId> established = topology.established(
                     membership.get(),
                     slots.values().stream()
@@ -291,7 +301,12 @@ public final class LocalVoterGroup implements AutoCloseable {
     }
 
     LedgerStatus status(VoterSlot slot, Optional<String> shard) {
-        return new LedgerStatusCollector(shard, List.copyOf(slots.values()), membership.get(), topology.isSingleMachine(), this::isRunning)
+        return new LedgerStatusCollector(
+                        shard,
+                        List.copyOf(slots.values()),
+                        membership.get(),
+                        topology.isSingleMachine(),
+                        this::isRunning)
                 .collect(slot);
     }
 

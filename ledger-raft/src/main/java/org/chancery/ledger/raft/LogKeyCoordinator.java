@@ -14,18 +14,18 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.chancery.ledger.AppendResult;
-import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.Ledger;
-import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.ReceiptVerifier;
-import org.chancery.ledger.verify.VerifierTrust;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.verify.VerifierTrust;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -134,7 +134,10 @@ final class LogKeyCoordinator implements AutoCloseable {
         }
         long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
         while (!isCaughtUp()) {
-            sleepOrThrow(deadline, "The key was not changed: this node did not catch up within " + CATCH_UP_TIMEOUT.toMinutes() + " min");
+            sleepOrThrow(
+                    deadline,
+                    "The key was not changed: this node did not catch up within " + CATCH_UP_TIMEOUT.toMinutes()
+                            + " min");
         }
     }
 
@@ -164,11 +167,14 @@ final class LogKeyCoordinator implements AutoCloseable {
         while (true) {
             try {
                 long term = ledger.status().term();
-                String leader = messaging.leader().orElseThrow(() -> new LedgerException.NoQuorum("there is no leader"));
-                byte[] request =
-                        new EntryProposal(term, entry.create(term, conflictIndex)).encode().toByteArray();
-                byte[] response =
-                        leader.equals(slot.id()) ? handleAppend(request) : messaging.request(leader, ENTRY_TOPIC, request, REQUEST_TIMEOUT);
+                String leader =
+                        messaging.leader().orElseThrow(() -> new LedgerException.NoQuorum("there is no leader"));
+                byte[] request = new EntryProposal(term, entry.create(term, conflictIndex))
+                        .encode()
+                        .toByteArray();
+                byte[] response = leader.equals(slot.id())
+                        ? handleAppend(request)
+                        : messaging.request(leader, ENTRY_TOPIC, request, REQUEST_TIMEOUT);
                 long index = ByteBuffer.wrap(response).getLong();
                 while (ledger.head().size() <= index) {
                     sleepOrThrow(deadline, timeoutMessage);
@@ -188,7 +194,10 @@ final class LogKeyCoordinator implements AutoCloseable {
                     | LedgerException.NoQuorum
                     | LedgerException.StaleTerm
                     | LedgerException.UnknownOutcome failure) {
-                sleepOrThrow(deadline, timeoutMessage + ": " + failure.getMessage()); // retries use the same id, so they add only one leaf
+                sleepOrThrow(
+                        deadline,
+                        timeoutMessage + ": "
+                                + failure.getMessage()); // retries use the same id, so they add only one leaf
             }
         }
     }
@@ -207,7 +216,8 @@ final class LogKeyCoordinator implements AutoCloseable {
                 .entries()
                 .authorizedEvents(ledger.head().size(), proposal.entry().publicPart())
                 .isEmpty()) {
-            throw new LedgerException.Unavailable("No officer in this node's officers.vkey authorised this entry", null);
+            throw new LedgerException.Unavailable(
+                    "No officer in this node's officers.vkey authorised this entry", null);
         }
         AppendResult committed = ledger.append(proposal.entry(), proposal.decisionTerm());
         slot.dispatcher().forwardToListener(ledger.leaf(committed.index()));

@@ -116,7 +116,8 @@ record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
         return Stream.of(SignatureAlgorithm.values())
                 .map(line -> new LogKeyFiles(data, line))
                 .filter(files -> files.pending()
-                        .filter(pending -> files.isInUse(pending) ? !files.hasAdded(pending) : files.isRevoked(pending.previous()))
+                        .filter(pending ->
+                                files.isInUse(pending) ? !files.hasAdded(pending) : files.isRevoked(pending.previous()))
                         .isPresent())
                 .map(LogKeyFiles::algorithm)
                 .collect(Collectors.toSet());
@@ -149,7 +150,8 @@ record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
     /** Durably records the pending key, before the key itself is written. */
     PendingKey writePending(VoterDirectory voter, PendingKey pending) {
         voter.create();
-        String compromisedSince = pending.compromisedSince().map(since -> since + "\n").orElse("");
+        String compromisedSince =
+                pending.compromisedSince().map(since -> since + "\n").orElse("");
         VoterDirectory.writeDurably(
                 nextFile(), bytes(pending.file() + "\n" + pending.previous().text() + "\n" + compromisedSince));
         return pending;
@@ -180,10 +182,11 @@ record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
 
     /** Like {@link #findCurrentKey}, but fails if there is no key. */
     VerifierKey currentKey() {
-        return findCurrentKey().orElseThrow(() -> new LedgerException.Unavailable(
-                "The key was not changed: " + data.resolve("log.vkey") + " must contain the current key (" + algorithm.label()
-                        + "). Put the file back, or write the log's verifier key into it.",
-                null));
+        return findCurrentKey()
+                .orElseThrow(() -> new LedgerException.Unavailable(
+                        "The key was not changed: " + data.resolve("log.vkey") + " must contain the current key ("
+                                + algorithm.label() + "). Put the file back, or write the log's verifier key into it.",
+                        null));
     }
 
     /** Records the active key of an additional algorithm. */
@@ -270,8 +273,9 @@ record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
         try {
             Path all = data.resolve("log.vkey");
             String others = lines(all)
-                    .filter(text ->
-                            tryParseKey(text).filter(key -> key.algorithm() == algorithm).isEmpty())
+                    .filter(text -> tryParseKey(text)
+                            .filter(key -> key.algorithm() == algorithm)
+                            .isEmpty())
                     .map(text -> text + "\n")
                     .collect(Collectors.joining());
             VoterDirectory.writePublic(all, bytes(others));
@@ -346,7 +350,8 @@ record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
     }
 
     private static VerifierKey parseKey(String text) {
-        return tryParseKey(text).orElseThrow(() -> new LedgerException.Unavailable("Not a verifier key: " + text, null));
+        return tryParseKey(text)
+                .orElseThrow(() -> new LedgerException.Unavailable("Not a verifier key: " + text, null));
     }
 
     private static Optional<VerifierKey> tryParseKey(String text) {

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
 import org.chancery.ledger.verify.MalformedTextException;
@@ -82,9 +82,11 @@ public final class LogKeyRotation {
     }
 
     /** See {@link LogKeyAdmin#rotate}. */
-    public LogKeyAdmin.ChangeResult run(LogKeyAdmin.KeySlot keySlot, LogKeyAdmin.Reason reason, List<LogKeyAdmin.Officer> officers) {
+    public LogKeyAdmin.ChangeResult run(
+            LogKeyAdmin.KeySlot keySlot, LogKeyAdmin.Reason reason, List<LogKeyAdmin.Officer> officers) {
         int needed = reason instanceof LogKeyAdmin.Reason.Compromised ? 2 : 1;
-        KeyChangeAuthorization authorization = KeyChangeAuthorization.of(config.origin(), files.officersFile(), officers, needed);
+        KeyChangeAuthorization authorization =
+                KeyChangeAuthorization.of(config.origin(), files.officersFile(), officers, needed);
         requireLog();
         Set<SignatureAlgorithm> others = new TreeSet<>(LogKeyFiles.unannounced(config.data()));
         others.remove(PreparedLogKey.algorithm(keySlot));
@@ -92,9 +94,12 @@ public final class LogKeyRotation {
         if (reason instanceof LogKeyAdmin.Reason.Compromised(Instant since)) {
             requirePast(since);
         }
-        PreparedLogKey newKey = ClusterBootstrapper.isNode(config.data()) ? createAndDistribute(keySlot, reason, authorization) : createLocally(keySlot, reason);
+        PreparedLogKey newKey = ClusterBootstrapper.isNode(config.data())
+                ? createAndDistribute(keySlot, reason, authorization)
+                : createLocally(keySlot, reason);
         LogKeyFiles.PendingKey next = newKey.pending();
-        KeyRetirement retirement = new KeyRetirement(new KeyEvent.Added(newKey.key(), next.previous()), PreparedLogKey.compromisedSince(reason));
+        KeyRetirement retirement = new KeyRetirement(
+                new KeyEvent.Added(newKey.key(), next.previous()), PreparedLogKey.compromisedSince(reason));
         if (reason instanceof LogKeyAdmin.Reason.Routine && !newKey.files().isInUse(next)) {
             append(newKey.oldConfig(), authorization, List.of(List.of(retirement.added())), true);
         }
@@ -119,8 +124,9 @@ public final class LogKeyRotation {
         LogKeyFiles keyFiles = new LogKeyFiles(config.data(), PreparedLogKey.algorithm(keySlot));
         Optional<Instant> compromisedSince = PreparedLogKey.compromisedSince(reason);
         if (keyFiles.pending().filter(keyFiles::isInUse).isEmpty()
-                && compromisedSince.flatMap(since ->
-                                KeyRetirement.findReplacement(keyFiles, files.history().events(config.origin()), since))
+                && compromisedSince
+                        .flatMap(since -> KeyRetirement.findReplacement(
+                                keyFiles, files.history().events(config.origin()), since))
                         .isPresent()) {
             throw KeyRetirement.alreadyRecorded(compromisedSince.get());
         }
@@ -131,7 +137,8 @@ public final class LogKeyRotation {
      * Creates the next key in a cluster, where all nodes share it. This node first catches up, and a majority must hold
      * the new key before anything is recorded.
      */
-    private PreparedLogKey createAndDistribute(LogKeyAdmin.KeySlot keySlot, LogKeyAdmin.Reason reason, KeyChangeAuthorization authorization) {
+    private PreparedLogKey createAndDistribute(
+            LogKeyAdmin.KeySlot keySlot, LogKeyAdmin.Reason reason, KeyChangeAuthorization authorization) {
         LogKeyFiles keyFiles = new LogKeyFiles(config.data(), PreparedLogKey.algorithm(keySlot));
         Optional<LogKeyFiles.PendingKey> pending = keyFiles.pending();
         try (LocalVoterGroup group = LocalVoterGroup.start(config, RaftSettings.DEFAULT, clock)) {
@@ -151,13 +158,15 @@ public final class LogKeyRotation {
                     .ifPresent(next -> keyFiles.writePending(voter, next));
             PreparedLogKey newKey = PreparedLogKey.of(config, keySlot, reason, voter);
             if (!keyFiles.isInUse(newKey.pending())) {
-                List<KeyEvent> added =
-                        List.of(new KeyEvent.Added(newKey.key(), newKey.pending().previous()));
+                List<KeyEvent> added = List.of(
+                        new KeyEvent.Added(newKey.key(), newKey.pending().previous()));
                 long term = group.ledger().status().term();
-                coordinator.keyManager()
+                coordinator
+                        .keyManager()
                         .distribute(
                                 newKey.pending(),
-                                entry(authorization, added, term, LogKeyCoordinator.NONE).publicPart());
+                                entry(authorization, added, term, LogKeyCoordinator.NONE)
+                                        .publicPart());
             }
             return newKey;
         }
@@ -172,8 +181,9 @@ public final class LogKeyRotation {
     private Optional<LogKeyFiles.PendingKey> findUnfinishedRevocation(
             LogKeyFiles keyFiles, Optional<LogKeyFiles.PendingKey> pending, List<KeyEvent> recorded, Instant since) {
         return KeyRetirement.findReplacement(keyFiles, recorded, since).map(added -> {
-            boolean interrupted = pending.flatMap(LogKeyFiles.PendingKey::compromisedSince).equals(Optional.of(since))
-                    || !files.history().events(config.origin()).contains(added);
+            boolean interrupted =
+                    pending.flatMap(LogKeyFiles.PendingKey::compromisedSince).equals(Optional.of(since))
+                            || !files.history().events(config.origin()).contains(added);
             if (!interrupted || !added.key().equals(keyFiles.currentKey())) {
                 throw KeyRetirement.alreadyRecorded(since);
             }
@@ -188,8 +198,8 @@ public final class LogKeyRotation {
         if (group.keyCoordinator().isPresent()) {
             return group.keyCoordinator().get().keyManager().entries().authorizedEvents();
         }
-        KeyEntryIndex entries =
-                new KeyEntryIndex(config.data(), config.origin(), localVoters.getFirst().directory());
+        KeyEntryIndex entries = new KeyEntryIndex(
+                config.data(), config.origin(), localVoters.getFirst().directory());
         List<KeyEvent> events = new ArrayList<>();
         KeyHistoryRebuilder.forEachKeyEntry(
                 group.ledger(),
@@ -198,7 +208,8 @@ public final class LogKeyRotation {
         return events;
     }
 
-    private LedgerEntry entry(KeyChangeAuthorization authorization, List<KeyEvent> events, long term, long conflictIndex) {
+    private LedgerEntry entry(
+            KeyChangeAuthorization authorization, List<KeyEvent> events, long term, long conflictIndex) {
         return authorization.entry(events, localVoters.getFirst().id(), term, clock.instant(), conflictIndex);
     }
 
@@ -206,7 +217,8 @@ public final class LogKeyRotation {
      * Signs the revocation with the compromised key, for verifiers that trust only that key. If the key or its token is
      * unavailable, only verifiers that check the officers' signatures learn of it ({@link KeyHistory}).
      */
-    private void revokeWithOldKey(LedgerNodeConfig oldConfig, KeyChangeAuthorization authorization, KeyRetirement retirement) {
+    private void revokeWithOldKey(
+            LedgerNodeConfig oldConfig, KeyChangeAuthorization authorization, KeyRetirement retirement) {
         try (LocalVoterGroup group = LocalVoterGroup.startForKeyChange(oldConfig)) {
             append(group, authorization, List.of(retirement.retirementEvents(authorizedEvents(group))), false);
         } catch (LedgerException.Unavailable unavailable) {
@@ -236,7 +248,8 @@ public final class LogKeyRotation {
 
     /** See {@link LogKeyAdmin#reportCompromised}. */
     public LogKeyAdmin.ChangeResult reportCompromised(String key, Instant since, List<LogKeyAdmin.Officer> officers) {
-        KeyChangeAuthorization authorization = KeyChangeAuthorization.of(config.origin(), files.officersFile(), officers, 2);
+        KeyChangeAuthorization authorization =
+                KeyChangeAuthorization.of(config.origin(), files.officersFile(), officers, 2);
         requireLog();
         requireAnnounced(config.data());
         requirePast(since);
@@ -251,9 +264,11 @@ public final class LogKeyRotation {
 
     /** @param events the key events in the log; this node's files may lag behind them */
     private void requireFormerKey(VerifierKey compromised, List<KeyEvent> events) {
-        Optional<VerifierKey> current =
-                new LogKeyFiles(config.data(), compromised.algorithm()).findCurrentKey().flatMap(key -> ClusterLogKeyManager.activeSuccessor(events, key));
-        if (!compromised.name().equals(config.origin()) || current.filter(compromised::equals).isPresent()) {
+        Optional<VerifierKey> current = new LogKeyFiles(config.data(), compromised.algorithm())
+                .findCurrentKey()
+                .flatMap(key -> ClusterLogKeyManager.activeSuccessor(events, key));
+        if (!compromised.name().equals(config.origin())
+                || current.filter(compromised::equals).isPresent()) {
             throw new LedgerException.Unavailable(
                     "Nothing was recorded: this is the log's current key, or not a key of this log.", null);
         }
@@ -266,7 +281,11 @@ public final class LogKeyRotation {
      * @param policyRequired whether this is the last chance to issue receipts under this key, so the witness policy
      *     must be met now
      */
-    List<Long> append(LedgerNodeConfig signing, KeyChangeAuthorization authorization, List<List<KeyEvent>> records, boolean policyRequired) {
+    List<Long> append(
+            LedgerNodeConfig signing,
+            KeyChangeAuthorization authorization,
+            List<List<KeyEvent>> records,
+            boolean policyRequired) {
         try (LocalVoterGroup group = LocalVoterGroup.startForKeyChange(signing)) {
             return append(group, authorization, records, policyRequired);
         }
@@ -278,18 +297,25 @@ public final class LogKeyRotation {
             group.keyCoordinator().ifPresent(LogKeyCoordinator::awaitCaughtUp);
             List<KeyEvent> recorded = authorizedEvents(group);
             requireFormerKey(compromised, recorded);
-            return append(group, authorization, List.of(KeyRetirement.compromiseEvents(compromised, since, recorded)), false);
+            return append(
+                    group, authorization, List.of(KeyRetirement.compromiseEvents(compromised, since, recorded)), false);
         }
     }
 
-    private List<Long> append(LocalVoterGroup group, KeyChangeAuthorization authorization, List<List<KeyEvent>> records, boolean policyRequired) {
+    private List<Long> append(
+            LocalVoterGroup group,
+            KeyChangeAuthorization authorization,
+            List<List<KeyEvent>> records,
+            boolean policyRequired) {
         Ledger ledger = group.ledger();
         List<Long> entries = new ArrayList<>();
         for (List<KeyEvent> events : records) {
-            entries.add(append(group, events, (term, conflictIndex) -> entry(authorization, events, term, conflictIndex)));
+            entries.add(
+                    append(group, events, (term, conflictIndex) -> entry(authorization, events, term, conflictIndex)));
         }
-        KeyHistory receipts = new KeyHistory(
-                entries.stream().map(index -> awaitWitnessedReceipt(ledger, index, policyRequired)).toList());
+        KeyHistory receipts = new KeyHistory(entries.stream()
+                .map(index -> awaitWitnessedReceipt(ledger, index, policyRequired))
+                .toList());
         group.keyCoordinator()
                 .ifPresentOrElse(
                         coordinator -> coordinator.publish(receipts),
@@ -311,7 +337,8 @@ public final class LogKeyRotation {
             try {
                 long term = ledger.writableTerm()
                         .orElseThrow(() -> new LedgerException.NoQuorum("the voters did not find a leader"));
-                return ledger.append(entry.create(term, LogKeyCoordinator.NONE), term).index();
+                return ledger.append(entry.create(term, LogKeyCoordinator.NONE), term)
+                        .index();
             } catch (LedgerException.NoQuorum | LedgerException.StaleTerm | LedgerException.UnknownOutcome failure) {
                 if (failure instanceof LedgerException.UnknownOutcome) {
                     unknown = Optional.of(failure);

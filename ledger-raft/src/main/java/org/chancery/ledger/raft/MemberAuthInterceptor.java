@@ -42,7 +42,8 @@ final class MemberAuthInterceptor implements ServerInterceptor {
                     "Rejected a call to {}: no Chancery node makes this call, so the sender may be compromised",
                     call.getMethodDescriptor().getFullMethodName());
             call.close(
-                    Status.PERMISSION_DENIED.withDescription("admin calls between members are not allowed"), new Metadata());
+                    Status.PERMISSION_DENIED.withDescription("admin calls between members are not allowed"),
+                    new Metadata());
             return new ServerCall.Listener<>() {};
         }
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);

@@ -87,8 +87,7 @@ final class MemberKey {
     /** Replaces a lost or compromised key. The member can no longer unwrap anything wrapped for the old one. */
     static MemberKey replace(Path file, String member) {
         try {
-            Files.deleteIfExists(
-                    file); // first: after a crash the member has no key and gets a new one
+            Files.deleteIfExists(file); // first: after a crash the member has no key and gets a new one
         } catch (IOException e) {
             throw new LedgerException.Unavailable("Member key " + file + " cannot be replaced: " + e, e);
         }
@@ -206,7 +205,8 @@ final class MemberKey {
         KeyPair generated = generator.generateKeyPair();
         KeyStore keys = KeyStore.getInstance("PKCS12");
         keys.load(null, password);
-        keys.setKeyEntry(ALIAS, generated.getPrivate(), password, new X509Certificate[] {selfSigned(generated, member)});
+        keys.setKeyEntry(
+                ALIAS, generated.getPrivate(), password, new X509Certificate[] {selfSigned(generated, member)});
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         keys.store(out, password);
         return out.toByteArray();
@@ -234,6 +234,8 @@ final class MemberKey {
         AsymmetricKeyParameter publicKey = PublicKeyFactory.createKey(SubjectPublicKeyInfo.getInstance(
                 keys.getCertificate(ALIAS).getPublicKey().getEncoded()));
         return new MemberKey(
-                new AsymmetricCipherKeyPair(publicKey, PrivateKeyFactory.createKey(secret.getEncoded())), keys, password);
+                new AsymmetricCipherKeyPair(publicKey, PrivateKeyFactory.createKey(secret.getEncoded())),
+                keys,
+                password);
     }
 }

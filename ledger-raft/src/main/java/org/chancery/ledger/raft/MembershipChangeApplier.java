@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.chancery.ledger.ClusterMembership.Rejection;
 import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.NodeRole;
-import org.chancery.ledger.ClusterMembership.Rejection;
-import org.chancery.ledger.raft.ClusterFile.RemovedNode;
 import org.chancery.ledger.raft.ClusterFile.NodeEntry;
+import org.chancery.ledger.raft.ClusterFile.RemovedNode;
 
 /** Applies a membership change to a node list. A pure function, so all members get the same result. */
 final class MembershipChangeApplier {
@@ -60,7 +60,8 @@ final class MembershipChangeApplier {
         }
         Matcher role = ROLE.matcher(change.text());
         Optional<NodeRole> wanted = role.matches() ? NodeRole.of(role.group(2)) : Optional.empty();
-        return requireViable(wanted.isPresent() ? withRole(list, role.group(1), wanted.get()) : withNodes(list, change));
+        return requireViable(
+                wanted.isPresent() ? withRole(list, role.group(1), wanted.get()) : withNodes(list, change));
     }
 
     /** Requires an engine node and two databases, since approving the next change needs two consoles. */
@@ -104,8 +105,8 @@ final class MembershipChangeApplier {
             nodes.replaceAll(node -> node.id().equals(next.id()) ? next : node);
         }
         if (removed.isPresent()) {
-            NodeEntry old =
-                    list.findNode(removed.get()).orElseThrow(() -> new RejectedException("unknown", Map.of("node", removed.get())));
+            NodeEntry old = list.findNode(removed.get())
+                    .orElseThrow(() -> new RejectedException("unknown", Map.of("node", removed.get())));
             nodes.remove(old);
             removedNodes.add(new RemovedNode(old.id(), successor.map(NodeEntry::id), old.certificate()));
         }
@@ -146,7 +147,8 @@ final class MembershipChangeApplier {
     /** Requires an unchanged address, since peers cache it. To move a node, replace it. */
     private static NodeEntry validateRenewal(ClusterFile list, String line) throws RejectedException {
         NodeEntry node = parseNode(line);
-        NodeEntry old = list.findNode(node.id()).orElseThrow(() -> new RejectedException("unknown", Map.of("node", node.id())));
+        NodeEntry old =
+                list.findNode(node.id()).orElseThrow(() -> new RejectedException("unknown", Map.of("node", node.id())));
         if (!old.address().equals(node.address())) {
             throw new RejectedException("moved", Map.of("node", node.id(), "address", old.address()));
         }

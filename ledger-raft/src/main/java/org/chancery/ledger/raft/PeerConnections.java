@@ -36,7 +36,8 @@ final class PeerConnections implements AutoCloseable {
     PeerConnections(Supplier<RaftMembership> membership, RaftProperties properties, Parameters tls) {
         this.membership = membership;
         RaftProperties clientProperties = new RaftProperties(properties);
-        RaftClientConfigKeys.Rpc.setRequestTimeout(clientProperties, TimeDuration.valueOf(MAX_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+        RaftClientConfigKeys.Rpc.setRequestTimeout(
+                clientProperties, TimeDuration.valueOf(MAX_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
         client = RaftClient.newBuilder()
                 .setProperties(clientProperties)
                 .setParameters(tls)

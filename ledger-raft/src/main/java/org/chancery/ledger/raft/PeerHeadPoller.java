@@ -60,8 +60,10 @@ final class PeerHeadPoller implements AutoCloseable {
     private void poll(RaftPeer peer) {
         while (!shouldStop(peer)) {
             try {
-                ByteString response = voter.connections().request(group, peer.getId(), LeafTransfer.headRequest(), REQUEST_TIMEOUT);
-                states.put(peer.getId().toString(), new PeerState(parseHead(response), format(peer), System.nanoTime()));
+                ByteString response =
+                        voter.connections().request(group, peer.getId(), LeafTransfer.headRequest(), REQUEST_TIMEOUT);
+                states.put(
+                        peer.getId().toString(), new PeerState(parseHead(response), format(peer), System.nanoTime()));
             } catch (IOException | RuntimeException unreachable) {
                 // detected by the age of its last response
             }
@@ -92,7 +94,8 @@ final class PeerHeadPoller implements AutoCloseable {
     boolean allSupportFormat(int format) {
         return states.entrySet().stream()
                 .filter(peer -> isResponsive(peer.getKey()))
-                .allMatch(peer -> peer.getValue().format() == 0 || peer.getValue().format() >= format);
+                .allMatch(
+                        peer -> peer.getValue().format() == 0 || peer.getValue().format() >= format);
     }
 
     boolean supportsNewerThan(String peer, int format) {

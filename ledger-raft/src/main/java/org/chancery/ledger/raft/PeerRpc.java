@@ -18,9 +18,9 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.ClusterMembership;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -246,7 +246,11 @@ final class PeerRpc implements ClusterMessaging {
     void transferTo(RaftPeer other) throws IOException {
         RaftVoter voter = slot.requireRunning().voter();
         voter.connections()
-                .transferLeadership(voter.membership().ledgerGroup(), RaftPeerId.valueOf(slot.id()), other.getId(), TRANSFER_TIMEOUT);
+                .transferLeadership(
+                        voter.membership().ledgerGroup(),
+                        RaftPeerId.valueOf(slot.id()),
+                        other.getId(),
+                        TRANSFER_TIMEOUT);
     }
 
     @Override

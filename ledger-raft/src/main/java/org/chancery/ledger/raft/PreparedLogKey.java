@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.Pkcs11SigningKey;
@@ -21,13 +21,20 @@ import org.chancery.ledger.verify.VerifierKey;
  * @param oldConfig the configuration that signs with the old key
  * @param newConfig the configuration that signs with the new key
  */
-record PreparedLogKey(LogKeyFiles files, LogKeyFiles.PendingKey pending, VerifierKey key, LedgerNodeConfig oldConfig, LedgerNodeConfig newConfig) {
+record PreparedLogKey(
+        LogKeyFiles files,
+        LogKeyFiles.PendingKey pending,
+        VerifierKey key,
+        LedgerNodeConfig oldConfig,
+        LedgerNodeConfig newConfig) {
 
     /** @throws LedgerException.Unavailable if the slot has no such key to rotate; nothing was changed */
-    static PreparedLogKey of(LedgerNodeConfig config, LogKeyAdmin.KeySlot slot, LogKeyAdmin.Reason reason, VoterDirectory voter) {
+    static PreparedLogKey of(
+            LedgerNodeConfig config, LogKeyAdmin.KeySlot slot, LogKeyAdmin.Reason reason, VoterDirectory voter) {
         return switch (slot) {
             case LogKeyAdmin.KeySlot.Primary primary -> main(config, reason, voter);
-            case LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm algorithm) -> inFile(config, algorithm, reason, voter);
+            case LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm algorithm) ->
+                inFile(config, algorithm, reason, voter);
             case LogKeyAdmin.KeySlot.InToken(String label) -> inToken(config, label, reason, voter);
         };
     }
@@ -35,7 +42,8 @@ record PreparedLogKey(LogKeyFiles files, LogKeyFiles.PendingKey pending, Verifie
     static SignatureAlgorithm algorithm(LogKeyAdmin.KeySlot slot) {
         return switch (slot) {
             case LogKeyAdmin.KeySlot.Primary primary -> SignatureAlgorithm.ED25519;
-            case LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm algorithm) -> GroupKeyManager.toSignatureAlgorithm(algorithm);
+            case LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm algorithm) ->
+                GroupKeyManager.toSignatureAlgorithm(algorithm);
             case LogKeyAdmin.KeySlot.InToken token -> SignatureAlgorithm.P256;
         };
     }
@@ -48,13 +56,16 @@ record PreparedLogKey(LogKeyFiles files, LogKeyFiles.PendingKey pending, Verifie
     private static PreparedLogKey main(LedgerNodeConfig config, LogKeyAdmin.Reason reason, VoterDirectory voter) {
         LogKeyFiles files = LogKeyFiles.main(config.data());
         LogKeyFiles.PendingKey pending = pendingFileKey(files, reason, voter);
-        VerifierKey key =
-                LogSigningKeys.open(voter.logKey(pending.file()), config.origin()).verifierKey();
+        VerifierKey key = LogSigningKeys.open(voter.logKey(pending.file()), config.origin())
+                .verifierKey();
         return new PreparedLogKey(files, pending, key, config, config);
     }
 
     private static PreparedLogKey inFile(
-            LedgerNodeConfig config, SigningConfig.Algorithm algorithm, LogKeyAdmin.Reason reason, VoterDirectory voter) {
+            LedgerNodeConfig config,
+            SigningConfig.Algorithm algorithm,
+            LogKeyAdmin.Reason reason,
+            VoterDirectory voter) {
         SignatureAlgorithm slot = GroupKeyManager.toSignatureAlgorithm(algorithm);
         if (slot == SignatureAlgorithm.P256 && config.signing().token().isPresent()) {
             throw rejection("the P-256 key is in a token, which generates its own keys. Create one there under a"
@@ -66,16 +77,18 @@ record PreparedLogKey(LogKeyFiles files, LogKeyFiles.PendingKey pending, Verifie
         }
         LogKeyFiles files = new LogKeyFiles(config.data(), slot);
         if (reason instanceof LogKeyAdmin.Reason.Routine && files.isInToken()) {
-            throw rejection("the current key is in a token and must sign the entry that announces the next one. Configure the"
-                    + " token and give --label LABEL, or, if the token is gone, report the key as lost");
+            throw rejection(
+                    "the current key is in a token and must sign the entry that announces the next one. Configure the"
+                            + " token and give --label LABEL, or, if the token is gone, report the key as lost");
         }
         LogKeyFiles.PendingKey pending = pendingFileKey(files, reason, voter);
-        byte[] key =
-                LogSigningKeys.openAdditional(voter.logKey(pending.file()), config.origin(), slot).publicKey();
+        byte[] key = LogSigningKeys.openAdditional(voter.logKey(pending.file()), config.origin(), slot)
+                .publicKey();
         return new PreparedLogKey(files, pending, new VerifierKey(config.origin(), slot, key), config, config);
     }
 
-    private static PreparedLogKey inToken(LedgerNodeConfig config, String label, LogKeyAdmin.Reason reason, VoterDirectory voter) {
+    private static PreparedLogKey inToken(
+            LedgerNodeConfig config, String label, LogKeyAdmin.Reason reason, VoterDirectory voter) {
         ClusterFile.requireStandalone(
                 config.data(),
                 "Its nodes locate a token key through their settings, which cannot be changed on all nodes at once");
@@ -83,8 +96,10 @@ record PreparedLogKey(LogKeyFiles files, LogKeyFiles.PendingKey pending, Verifie
                 .token()
                 .orElseThrow(() -> rejection("no token is configured (chancery.signatures.token.…)"));
         LogKeyFiles files = new LogKeyFiles(config.data(), SignatureAlgorithm.P256);
-        VerifierKey previous = files.pending().map(LogKeyFiles.PendingKey::previous).orElseGet(files::currentKey);
-        byte[] publicKey = Pkcs11SigningKey.open(token.withLabel(label), config.origin()).publicKey();
+        VerifierKey previous =
+                files.pending().map(LogKeyFiles.PendingKey::previous).orElseGet(files::currentKey);
+        byte[] publicKey =
+                Pkcs11SigningKey.open(token.withLabel(label), config.origin()).publicKey();
         VerifierKey key = new VerifierKey(config.origin(), SignatureAlgorithm.P256, publicKey);
         if (key.equals(previous)) {
             throw rejection("the token's key '" + label
@@ -96,27 +111,35 @@ record PreparedLogKey(LogKeyFiles files, LogKeyFiles.PendingKey pending, Verifie
                     "the token's key '" + label + "' was revoked by a log entry, and anything it signs"
                             + " is rejected. Create another one there under a new label (docs/how-to/manage-keys.md), and use that");
         }
-        LogKeyFiles.PendingKey pending = findResumable(files, started -> started.file().equals(LogKeyFiles.tokenLocation(label)))
-                .orElseGet(() ->
-                        files.writePending(voter, new LogKeyFiles.PendingKey(LogKeyFiles.tokenLocation(label), files.currentKey(), compromisedSince(reason))));
+        LogKeyFiles.PendingKey pending = findResumable(
+                        files, started -> started.file().equals(LogKeyFiles.tokenLocation(label)))
+                .orElseGet(() -> files.writePending(
+                        voter,
+                        new LogKeyFiles.PendingKey(
+                                LogKeyFiles.tokenLocation(label), files.currentKey(), compromisedSince(reason))));
         Set<SigningConfig.Algorithm> additional = config.signing().additional();
-        LedgerNodeConfig old =
-                files.isInToken() ? config : config.withSigning(new SigningConfig(withP256(additional), Optional.empty()));
+        LedgerNodeConfig old = files.isInToken()
+                ? config
+                : config.withSigning(new SigningConfig(withP256(additional), Optional.empty()));
         SigningConfig newSigning = new SigningConfig(additional, Optional.of(token.withLabel(label)));
         return new PreparedLogKey(files, pending, key, old, config.withSigning(newSigning));
     }
 
     /** After a compromise, reuses only a pending key created for it: any other was stored with the stolen key. */
-    private static LogKeyFiles.PendingKey pendingFileKey(LogKeyFiles files, LogKeyAdmin.Reason reason, VoterDirectory voter) {
+    private static LogKeyFiles.PendingKey pendingFileKey(
+            LogKeyFiles files, LogKeyAdmin.Reason reason, VoterDirectory voter) {
         Optional<Instant> compromisedSince = compromisedSince(reason);
         return findResumable(
                         files,
-                        started -> !LogKeyFiles.isInToken(started.file()) && (compromisedSince.isEmpty() || compromisedSince.equals(started.compromisedSince())))
-                .orElseGet(() -> files.writePending(voter, new LogKeyFiles.PendingKey(files.newFileName(), files.currentKey(), compromisedSince)));
+                        started -> !LogKeyFiles.isInToken(started.file())
+                                && (compromisedSince.isEmpty() || compromisedSince.equals(started.compromisedSince())))
+                .orElseGet(() -> files.writePending(
+                        voter, new LogKeyFiles.PendingKey(files.newFileName(), files.currentKey(), compromisedSince)));
     }
 
     /** Finds a matching rotation to resume. A different one is abandoned, unless its key is already active. */
-    private static Optional<LogKeyFiles.PendingKey> findResumable(LogKeyFiles files, Predicate<LogKeyFiles.PendingKey> matches) {
+    private static Optional<LogKeyFiles.PendingKey> findResumable(
+            LogKeyFiles files, Predicate<LogKeyFiles.PendingKey> matches) {
         Optional<LogKeyFiles.PendingKey> pending = files.pending();
         Optional<LogKeyFiles.PendingKey> conflicting = pending.filter(matches.negate());
         if (conflicting.filter(files::isInUse).isPresent()) {

@@ -116,7 +116,8 @@ final class ProposalBatcher {
             }
         }
         failure.filter(cause -> !isWithdrawn(cause))
-                .ifPresent(cause -> batch.forEach(queued -> failureHandler.onFailure(queued.proposal(), queued.pending(), cause)));
+                .ifPresent(cause ->
+                        batch.forEach(queued -> failureHandler.onFailure(queued.proposal(), queued.pending(), cause)));
         Thread.startVirtualThread(this::drain); // this is a Raft thread and may hold a lock that submitting needs
     }
 

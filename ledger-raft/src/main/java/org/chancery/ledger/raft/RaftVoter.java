@@ -241,8 +241,8 @@ final class RaftVoter implements AutoCloseable {
         SetConfigurationRequest request =
                 new SetConfigurationRequest(client, RaftPeerId.valueOf(id), group, callIds.incrementAndGet(), peers);
         try {
-            RaftClientReply reply =
-                    server.setConfigurationAsync(request).get(RECONFIGURATION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            RaftClientReply reply = server.setConfigurationAsync(request)
+                    .get(RECONFIGURATION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             if (!reply.isSuccess()) {
                 throw new IOException(String.valueOf(reply.getException()), reply.getException());
             }

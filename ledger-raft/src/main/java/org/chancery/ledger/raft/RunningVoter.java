@@ -36,7 +36,8 @@ final class RunningVoter implements AutoCloseable {
         this.leaderPlacement = nodes.map(list -> new LeaderPlacement(voter, sideLedgers, list, rpc, directory));
         this.failoverDetector = nodes.map(list -> new FastFailoverDetector(voter, rpc));
         this.reconciler = nodes.map(list -> new MembershipReconciler(voter, sideLedgers, list, rpc));
-        this.peerHeads = nodes.map(list -> new PeerHeadPoller(voter, voter.membership().ledgerGroup()));
+        this.peerHeads =
+                nodes.map(list -> new PeerHeadPoller(voter, voter.membership().ledgerGroup()));
         this.voter = voter;
         this.subjectKeyMachine = subjectKeyMachine;
         this.main = new LedgerReplica(voter, voter.membership().ledgerGroup(), voter.store(), signer);

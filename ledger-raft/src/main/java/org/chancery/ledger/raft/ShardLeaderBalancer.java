@@ -110,7 +110,8 @@ final class ShardLeaderBalancer implements AutoCloseable {
     /** A new shard's engines become ready only after its first record, which a log-only leader would never write. */
     private void yieldIfLogOnly() {
         if (messaging.membership().isLogOnly(messaging.self())) {
-            transferToFirst(node -> peerHeads.isResponsive(node) && !messaging.membership().isLogOnly(node));
+            transferToFirst(node ->
+                    peerHeads.isResponsive(node) && !messaging.membership().isLogOnly(node));
         }
     }
 
@@ -131,7 +132,11 @@ final class ShardLeaderBalancer implements AutoCloseable {
         try {
             replica.voter()
                     .connections()
-                    .transferLeadership(replica.group(), RaftPeerId.valueOf(messaging.self()), RaftPeerId.valueOf(node), TRANSFER_TIMEOUT);
+                    .transferLeadership(
+                            replica.group(),
+                            RaftPeerId.valueOf(messaging.self()),
+                            RaftPeerId.valueOf(node),
+                            TRANSFER_TIMEOUT);
         } catch (IOException e) {
             LOG.info("Could not transfer shard leadership to {}: {}", node, e.toString());
         }

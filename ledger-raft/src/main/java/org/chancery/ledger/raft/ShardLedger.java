@@ -1,8 +1,8 @@
 package org.chancery.ledger.raft;
 
 import java.util.Optional;
-import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.WitnessService;
 

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.ClusterMembership;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerException;
 
 /** Cluster messaging scoped to one shard, with the shard's leader and its own topic namespace. */
 final class ShardMessaging implements ClusterMessaging {
@@ -45,7 +45,9 @@ final class ShardMessaging implements ClusterMessaging {
     }
 
     private Optional<RaftServer.Division> group() {
-        return slot.running().flatMap(running -> running.sideLedgers().replica(name)).map(LedgerReplica::division);
+        return slot.running()
+                .flatMap(running -> running.sideLedgers().replica(name))
+                .map(LedgerReplica::division);
     }
 
     @Override
@@ -94,7 +96,9 @@ final class ShardMessaging implements ClusterMessaging {
     /** Returns whether a member can execute this shard's cases; false unless it responds promptly. */
     boolean isReady(String member) {
         try {
-            return member.equals(self()) ? isReady() : Arrays.equals(YES, request(member, READY_TOPIC, new byte[0], PROBE_TIMEOUT));
+            return member.equals(self())
+                    ? isReady()
+                    : Arrays.equals(YES, request(member, READY_TOPIC, new byte[0], PROBE_TIMEOUT));
         } catch (LedgerException unreachable) {
             return false;
         }

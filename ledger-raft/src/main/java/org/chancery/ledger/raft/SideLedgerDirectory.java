@@ -25,7 +25,8 @@ record SideLedgerDirectory(VoterDirectory voter, String name) {
             return List.of();
         }
         try (Stream<Path> directories = Files.list(all)) {
-            return directories.filter(Files::isDirectory)
+            return directories
+                    .filter(Files::isDirectory)
                     .map(directory -> directory.getFileName().toString())
                     .filter(name -> name.matches(SideLedgerService.NAME_PATTERN))
                     .sorted()
@@ -60,7 +61,8 @@ record SideLedgerDirectory(VoterDirectory voter, String name) {
     }
 
     void markBootstrapping(List<String> initialVoters) {
-        VoterDirectory.writeDurably(bootstrapMarker(), String.join("\n", initialVoters).getBytes(StandardCharsets.UTF_8));
+        VoterDirectory.writeDurably(
+                bootstrapMarker(), String.join("\n", initialVoters).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Ends the bootstrap once the group has a leader. From then on, an empty directory means lost data. */

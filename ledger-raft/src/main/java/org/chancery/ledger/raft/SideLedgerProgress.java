@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.chancery.ledger.SideLedgerAnchor;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.CanonicalParser;
 
 /**
@@ -73,7 +73,9 @@ record SideLedgerProgress(long next, long initialSize, Set<String> ledgers, Map<
                 String[] parts = line.split(" ");
                 TreeHead head = new TreeHead(
                         Long.parseLong(parts[2]), CanonicalParser.hash(parts[3]).orElseThrow());
-                anchors.put(parts[0], new IndexedAnchor(Long.parseLong(parts[1]), new SideLedgerAnchor(parts[0], head, List.of())));
+                anchors.put(
+                        parts[0],
+                        new IndexedAnchor(Long.parseLong(parts[1]), new SideLedgerAnchor(parts[0], head, List.of())));
             }
             return Optional.of(new SideLedgerProgress(
                     Long.parseLong(first[0]),

@@ -56,7 +56,8 @@ final class SideLedgerRegistry implements AutoCloseable {
     private boolean clustered;
     private List<VerifierKey> signingKeys = List.of();
 
-    private record OpenLedger(SideLedgerDirectory directory, LogStore store, CheckpointSigner signer, RaftVoter.GroupSpec spec) {}
+    private record OpenLedger(
+            SideLedgerDirectory directory, LogStore store, CheckpointSigner signer, RaftVoter.GroupSpec spec) {}
 
     /**
      * @param key the main ledger's keys, read for each checkpoint
@@ -80,7 +81,8 @@ final class SideLedgerRegistry implements AutoCloseable {
      *
      * @param established tests for groups that have committed entries and a local voter with a vote record
      */
-    List<RaftVoter.GroupSpec> reopen(Function<RaftGroupId, LeafTransfer.Source> peers, Predicate<RaftGroupId> established) {
+    List<RaftVoter.GroupSpec> reopen(
+            Function<RaftGroupId, LeafTransfer.Source> peers, Predicate<RaftGroupId> established) {
         List<RaftVoter.GroupSpec> specs = new ArrayList<>();
         for (SideLedgerDirectory directory : SideLedgerDirectory.list(slot.directory())) {
             directory.create();
@@ -89,14 +91,18 @@ final class SideLedgerRegistry implements AutoCloseable {
         return specs;
     }
 
-    private OpenLedger open(SideLedgerDirectory directory, Function<RaftGroupId, LeafTransfer.Source> peers, Predicate<RaftGroupId> established) {
+    private OpenLedger open(
+            SideLedgerDirectory directory,
+            Function<RaftGroupId, LeafTransfer.Source> peers,
+            Predicate<RaftGroupId> established) {
         RaftGroupId group = membership.get().sideGroup(directory.name());
         directory.shardSince().ifPresent(leaf -> shards.put(directory.name(), leaf));
         Optional<CosignatureCollector> cosigning =
                 Optional.of(directory.name()).filter(this::isShard).map(witnesses);
         LogStore store = LogStore.open(directory.store());
         try {
-            RaftGroup initialGroup = initialGroup(directory, group, established, store.lastApplied().index());
+            RaftGroup initialGroup = initialGroup(
+                    directory, group, established, store.lastApplied().index());
             CheckpointSigner signer = new CheckpointSigner(
                     () -> key.get().forOrigin(origin(directory.name())),
                     store,
@@ -107,11 +113,13 @@ final class SideLedgerRegistry implements AutoCloseable {
                     store,
                     LogObserver.NONE,
                     slot.dispatcher(directory.name()),
-                    request -> CompletableFuture.failedFuture(new IOException("peer requests must go to the main ledger's group")),
+                    request -> CompletableFuture.failedFuture(
+                            new IOException("peer requests must go to the main ledger's group")),
                     signer::onLeafAdded,
                     peers.apply(group),
                     slot::markFailed);
-            OpenLedger side = new OpenLedger(directory, store, signer, new RaftVoter.GroupSpec(origin(directory.name()), initialGroup, machine));
+            OpenLedger side = new OpenLedger(
+                    directory, store, signer, new RaftVoter.GroupSpec(origin(directory.name()), initialGroup, machine));
             opened.put(directory.name(), side);
             return side;
         } catch (RuntimeException e) {
@@ -121,13 +129,15 @@ final class SideLedgerRegistry implements AutoCloseable {
     }
 
     /** Returns the group's initial configuration, as far as this voter may assume one. */
-    private RaftGroup initialGroup(SideLedgerDirectory directory, RaftGroupId group, Predicate<RaftGroupId> established, long applied) {
+    private RaftGroup initialGroup(
+            SideLedgerDirectory directory, RaftGroupId group, Predicate<RaftGroupId> established, long applied) {
         RaftGroupStorage storage = new RaftGroupStorage(slot.directory(), group);
         Optional<List<String>> initialVoters = directory.initialVoters();
         boolean newcomer = initialVoters.isEmpty() && established.test(group) && storage.checkStateLost(applied < 0);
         storage.repair(applied);
         initialVoters.ifPresent(ids -> storage.bootstrap(membership.get().peers(ids)));
-        return initialVoters.map(ids -> RaftGroup.valueOf(group, membership.get().peers(ids)))
+        return initialVoters
+                .map(ids -> RaftGroup.valueOf(group, membership.get().peers(ids)))
                 .orElseGet(() -> membership.get().group(group, newcomer));
     }
 
@@ -249,17 +259,15 @@ final class SideLedgerRegistry implements AutoCloseable {
         }
         voter.join(opened.get(name).spec());
         register(voter, opened.get(name));
-        LOG.info(
-                "{} now replicates the ledger {}",
-                slot.id(),
-                membership.get().sideOrigin(name));
+        LOG.info("{} now replicates the ledger {}", slot.id(), membership.get().sideOrigin(name));
     }
 
     /** Ends the bootstrap of groups that have a leader, so that it is not repeated after a crash. */
     void clearBootstrapMarkers() {
         replicas.forEach((name, replica) -> {
             SideLedgerDirectory directory = opened.get(name).directory();
-            if (directory.initialVoters().isPresent() && replica.division().getInfo().getLeaderId() != null) {
+            if (directory.initialVoters().isPresent()
+                    && replica.division().getInfo().getLeaderId() != null) {
                 directory.clearBootstrapMarker();
             }
         });

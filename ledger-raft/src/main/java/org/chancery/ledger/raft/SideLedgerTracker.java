@@ -16,10 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.ledger.SideLedgerAnchor;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.raft.SideLedgerProgress.IndexedAnchor;
 import org.chancery.ledger.verify.TransitionParser;
@@ -153,7 +153,8 @@ final class SideLedgerTracker implements AutoCloseable {
     /** Saves the progress up to the first pending item, which is reread after a crash. */
     private void saveProgress(SideLedgerProgress now) {
         long first = Stream.concat(
-                        uncheckedAnchors.stream().map(IndexedAnchor::leaf), pendingLedgers.stream().map(PendingLedger::leaf))
+                        uncheckedAnchors.stream().map(IndexedAnchor::leaf),
+                        pendingLedgers.stream().map(PendingLedger::leaf))
                 .min(Comparator.naturalOrder())
                 .orElse(now.next());
         now.withNext(first).write(directory);
@@ -179,7 +180,8 @@ final class SideLedgerTracker implements AutoCloseable {
         }
         boolean bootstraps = leaf >= progress.orElseThrow().initialSize() && initialVoters.contains(id());
         boolean shard = Boolean.TRUE.equals(recorded.get(SideLedgerService.SHARD));
-        pendingLedgers.add(new PendingLedger(leaf, name, shard, bootstraps ? Optional.of(initialVoters) : Optional.empty()));
+        pendingLedgers.add(
+                new PendingLedger(leaf, name, shard, bootstraps ? Optional.of(initialVoters) : Optional.empty()));
     }
 
     private synchronized void startPendingLedgers() {
@@ -233,7 +235,8 @@ final class SideLedgerTracker implements AutoCloseable {
     }
 
     private synchronized boolean isStarting(String log) {
-        return pendingLedgers.stream().anyMatch(one -> sideLedgers.origin(one.name()).equals(log));
+        return pendingLedgers.stream()
+                .anyMatch(one -> sideLedgers.origin(one.name()).equals(log));
     }
 
     private boolean check(IndexedAnchor indexed) {
@@ -318,8 +321,9 @@ final class SideLedgerTracker implements AutoCloseable {
         if (closed) {
             return List.of();
         }
-        Set<String> unchecked =
-                uncheckedAnchors().stream().map(indexed -> indexed.anchor().log()).collect(Collectors.toSet());
+        Set<String> unchecked = uncheckedAnchors().stream()
+                .map(indexed -> indexed.anchor().log())
+                .collect(Collectors.toSet());
         List<SideLedgerAnchor> anchors = new ArrayList<>();
         sideLedgers.replicas().forEach((name, side) -> {
             String log = sideLedgers.origin(name);
@@ -331,11 +335,13 @@ final class SideLedgerTracker implements AutoCloseable {
     }
 
     private Optional<SideLedgerAnchor> nextAnchor(String log, LogStore store) {
-        Optional<TreeHead> before = latestAnchor(log).map(indexed -> indexed.anchor().head());
+        Optional<TreeHead> before =
+                latestAnchor(log).map(indexed -> indexed.anchor().head());
         TreeHead now = store.head();
         long recorded = before.map(TreeHead::size).orElse(0L);
         return now.size() > recorded
-                ? Optional.of(new SideLedgerAnchor(log, now, recorded == 0 ? List.of() : store.consistencyProof(recorded, now.size())))
+                ? Optional.of(new SideLedgerAnchor(
+                        log, now, recorded == 0 ? List.of() : store.consistencyProof(recorded, now.size())))
                 : Optional.empty();
     }
 

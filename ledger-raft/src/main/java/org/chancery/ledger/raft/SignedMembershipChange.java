@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.ClusterMembership.Rejection;
+import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.SignedApproval;
 import org.chancery.ledger.raft.ClusterFile.NodeEntry;
 
@@ -22,7 +22,8 @@ import org.chancery.ledger.raft.ClusterFile.NodeEntry;
  * covers the log, the whole change and the person. The confirmation also covers the proposal's signature, which binds
  * it to that proposal.
  */
-record SignedMembershipChange(String origin, MembershipChange change, SignedApproval proposed, SignedApproval confirmed) {
+record SignedMembershipChange(
+        String origin, MembershipChange change, SignedApproval proposed, SignedApproval confirmed) {
 
     private static final String HEADER = "chancery node order v1";
     private static final int PSEUDONYM_BYTES = 16;
@@ -47,7 +48,12 @@ record SignedMembershipChange(String origin, MembershipChange change, SignedAppr
     }
 
     static SignedApproval confirm(
-            String origin, MembershipChange change, SignedApproval proposed, String person, String member, MemberKey key) {
+            String origin,
+            MembershipChange change,
+            SignedApproval proposed,
+            String person,
+            String member,
+            MemberKey key) {
         String by = pseudonym(change, person);
         return new SignedApproval(by, member, key.sign(confirmation(origin, change, by, proposed)));
     }
@@ -60,8 +66,18 @@ record SignedMembershipChange(String origin, MembershipChange change, SignedAppr
         return signedText("confirmed", origin, change, by, proposed.signature());
     }
 
-    private static byte[] signedText(String action, String origin, MembershipChange change, String by, String proposalSignature) {
-        return String.join("\n", HEADER, action, origin, String.valueOf(change.list()), by, proposalSignature, change.text(), "")
+    private static byte[] signedText(
+            String action, String origin, MembershipChange change, String by, String proposalSignature) {
+        return String.join(
+                        "\n",
+                        HEADER,
+                        action,
+                        origin,
+                        String.valueOf(change.list()),
+                        by,
+                        proposalSignature,
+                        change.text(),
+                        "")
                 .getBytes(StandardCharsets.UTF_8);
     }
 

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.Pkcs11SigningKey;
@@ -46,18 +46,24 @@ public final class SigningAlgorithmChange {
         }
         for (SigningConfig.Algorithm algorithm : SigningConfig.Algorithm.values()) {
             SignatureAlgorithm signatureAlgorithm = GroupKeyManager.toSignatureAlgorithm(algorithm);
-            boolean signs = new LogKeyFiles(config.data(), signatureAlgorithm).findCurrentKey().isPresent();
+            boolean signs = new LogKeyFiles(config.data(), signatureAlgorithm)
+                    .findCurrentKey()
+                    .isPresent();
             if (isConfigured(config.signing(), algorithm) && !signs) {
                 throw settingsMismatch(
-                        signatureAlgorithm, "The settings enable %s signatures, which this log has not used so far", "begin");
+                        signatureAlgorithm,
+                        "The settings enable %s signatures, which this log has not used so far",
+                        "begin");
             }
             if (!isConfigured(config.signing(), algorithm) && signs) {
-                throw settingsMismatch(signatureAlgorithm, "The log also signs with %s, but the settings no longer enable it", "end");
+                throw settingsMismatch(
+                        signatureAlgorithm, "The log also signs with %s, but the settings no longer enable it", "end");
             }
         }
     }
 
-    private static LedgerException.Unavailable settingsMismatch(SignatureAlgorithm signatureAlgorithm, String problem, String change) {
+    private static LedgerException.Unavailable settingsMismatch(
+            SignatureAlgorithm signatureAlgorithm, String problem, String change) {
         return new LedgerException.Unavailable(
                 problem.formatted(signatureAlgorithm.label().toUpperCase(Locale.ROOT))
                         + " (chancery.signatures.…). Verifiers that require it must learn of the change from an entry. Nothing"
@@ -86,9 +92,10 @@ public final class SigningAlgorithmChange {
         }
         VoterDirectory voter = rotation.directories().getFirst();
         LogKeyFiles.PendingKey next = files.pending()
-                .orElseGet(() ->
-                        files.writePending(voter, keyLocation(), LogKeyFiles.main(config.data()).currentKey()));
-        VerifierKey key = new VerifierKey(config.origin(), GroupKeyManager.toSignatureAlgorithm(algorithm), publicKey(voter, next));
+                .orElseGet(() -> files.writePending(
+                        voter, keyLocation(), LogKeyFiles.main(config.data()).currentKey()));
+        VerifierKey key = new VerifierKey(
+                config.origin(), GroupKeyManager.toSignatureAlgorithm(algorithm), publicKey(voter, next));
         files.writeCurrent(next.file(), key);
         List<Long> entries =
                 rotation.append(config, change, List.of(List.of(new KeyEvent.Added(key, next.previous()))), false);
@@ -105,8 +112,12 @@ public final class SigningAlgorithmChange {
     }
 
     private byte[] publicKey(VoterDirectory voter, LogKeyFiles.PendingKey next) {
-        return token().map(token -> Pkcs11SigningKey.open(token, config.origin()).publicKey())
-                .orElseGet(() -> LogSigningKeys.openAdditional(voter.logKey(next.file()), config.origin(), GroupKeyManager.toSignatureAlgorithm(algorithm))
+        return token().map(
+                        token -> Pkcs11SigningKey.open(token, config.origin()).publicKey())
+                .orElseGet(() -> LogSigningKeys.openAdditional(
+                                voter.logKey(next.file()),
+                                config.origin(),
+                                GroupKeyManager.toSignatureAlgorithm(algorithm))
                         .publicKey());
     }
 
@@ -128,10 +139,11 @@ public final class SigningAlgorithmChange {
                 algorithm == SigningConfig.Algorithm.P256
                         ? Optional.empty()
                         : config.signing().token());
-        List<Long> entries =
-                rotation.append(config.withSigning(remaining), change, List.of(List.of(new KeyEvent.Retired(key))), false);
+        List<Long> entries = rotation.append(
+                config.withSigning(remaining), change, List.of(List.of(new KeyEvent.Retired(key))), false);
         files.removeAlgorithm(rotation.directories());
-        return new LogKeyAdmin.ChangeResult(LogKeyFiles.main(config.data()).currentKey().text(), entries);
+        return new LogKeyAdmin.ChangeResult(
+                LogKeyFiles.main(config.data()).currentKey().text(), entries);
     }
 
     private static LedgerException.Unavailable rejection(String reason) {

@@ -164,14 +164,17 @@ final class SubjectKeyStateMachine extends DurableStateMachine {
                 switch (payload.remaining()) {
                     case 0 -> Message.EMPTY;
                     case SubjectKeyTransfer.REQUEST_BYTES -> Message.valueOf(transfer.handle(payload));
-                    default -> Message.valueOf(ByteString.copyFrom(new byte[] {(byte) (isPurgedUpTo(payload) ? 1 : 0)}));
+                    default ->
+                        Message.valueOf(ByteString.copyFrom(new byte[] {(byte) (isPurgedUpTo(payload) ? 1 : 0)}));
                 });
     }
 
     private boolean isPurgedUpTo(ByteBuffer index) {
         long erasure = index.getLong();
         return durable().getIndex() >= erasure
-                && RaftLogFiles.firstIndex(logDirectory).filter(first -> first <= erasure).isEmpty();
+                && RaftLogFiles.firstIndex(logDirectory)
+                        .filter(first -> first <= erasure)
+                        .isEmpty();
     }
 
     @Override

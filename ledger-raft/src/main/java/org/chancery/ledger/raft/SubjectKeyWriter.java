@@ -63,7 +63,8 @@ final class SubjectKeyWriter {
         long deadline = System.nanoTime() + timeout.toNanos();
         LedgerException failure = new LedgerException.NoQuorum("the subject key group has no leader with a majority");
         do {
-            RaftPeerId leader = slot.requireRunning().voter().subjectKeyGroup().getInfo().getLeaderId();
+            RaftPeerId leader =
+                    slot.requireRunning().voter().subjectKeyGroup().getInfo().getLeaderId();
             if (RaftPeerId.valueOf(slot.id()).equals(leader)) {
                 return commitLocally(change, requestId);
             }

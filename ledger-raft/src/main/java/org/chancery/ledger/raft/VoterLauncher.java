@@ -22,11 +22,16 @@ import org.chancery.ledger.witness.WitnessRegistry;
  * @param members supplies the current voters
  * @param nodes the cluster's nodes; empty if all voters run in this process
  */
-record VoterLauncher(VoterSlot slot, Supplier<RaftMembership> members, RaftSettings settings, Optional<ClusterNodeRegistry> nodes) {
+record VoterLauncher(
+        VoterSlot slot, Supplier<RaftMembership> members, RaftSettings settings, Optional<ClusterNodeRegistry> nodes) {
 
     /** @param established tests for groups that have committed entries and a local voter with a vote record */
     RunningVoter run(
-            LogStore store, Predicate<RaftGroupId> established, GroupKeyManager keys, WitnessRegistry witnesses, Clock clock) {
+            LogStore store,
+            Predicate<RaftGroupId> established,
+            GroupKeyManager keys,
+            WitnessRegistry witnesses,
+            Clock clock) {
         try {
             return start(store, established, keys, witnesses, clock);
         } catch (LedgerException e) {
@@ -39,16 +44,20 @@ record VoterLauncher(VoterSlot slot, Supplier<RaftMembership> members, RaftSetti
     }
 
     private RunningVoter start(
-            LogStore store, Predicate<RaftGroupId> established, GroupKeyManager keys, WitnessRegistry witnesses, Clock clock) {
+            LogStore store,
+            Predicate<RaftGroupId> established,
+            GroupKeyManager keys,
+            WitnessRegistry witnesses,
+            Clock clock) {
         RaftMembership membership = members.get();
         requireFreePort(membership.address(slot.id()));
         VoterDirectory directory = slot.directory();
         RaftGroupStorage ledgerStorage = new RaftGroupStorage(directory, membership.ledgerGroup());
         RaftGroupStorage keyStorage = new RaftGroupStorage(directory, membership.subjectKeyGroup());
-        boolean newcomer =
-                established.test(ledgerStorage.group()) && ledgerStorage.checkStateLost(store.lastApplied().index() < 0);
-        boolean keyGroupNewcomer =
-                established.test(keyStorage.group()) && keyStorage.checkStateLost(!SubjectKeyStateMachine.isInitialized(directory));
+        boolean newcomer = established.test(ledgerStorage.group())
+                && ledgerStorage.checkStateLost(store.lastApplied().index() < 0);
+        boolean keyGroupNewcomer = established.test(keyStorage.group())
+                && keyStorage.checkStateLost(!SubjectKeyStateMachine.isInitialized(directory));
         ledgerStorage.repair(store.lastApplied().index());
         keyStorage.repair(SubjectKeyStateMachine.applied(directory).getIndex());
         initSideLedgerProgress(membership, newcomer, established.test(ledgerStorage.group()));
@@ -63,7 +72,8 @@ record VoterLauncher(VoterSlot slot, Supplier<RaftMembership> members, RaftSetti
                 clock,
                 signed -> witnesses.main().offer(signed, new LocalLogView(store)));
         SubjectKeyStateMachine[] keyMachine = new SubjectKeyStateMachine[1];
-        SideLedgerRegistry sideLedgers = new SideLedgerRegistry(slot, members, keys::requireLogKey, witnesses::forShard, clock);
+        SideLedgerRegistry sideLedgers =
+                new SideLedgerRegistry(slot, members, keys::requireLogKey, witnesses::forShard, clock);
         try {
             RaftVoter voter = RaftVoter.start(
                     slot.id(),
@@ -82,13 +92,17 @@ record VoterLauncher(VoterSlot slot, Supplier<RaftMembership> members, RaftSetti
                                 peers.apply(ledgerStorage.group()),
                                 slot::markFailed);
                         List<RaftVoter.GroupSpec> specs = new ArrayList<>();
-                        specs.add(new RaftVoter.GroupSpec("ledger", membership.group(ledgerStorage.group(), newcomer), machine));
                         specs.add(new RaftVoter.GroupSpec(
-                                "keys of data subjects", membership.group(keyStorage.group(), keyGroupNewcomer), keyMachine[0]));
+                                "ledger", membership.group(ledgerStorage.group(), newcomer), machine));
+                        specs.add(new RaftVoter.GroupSpec(
+                                "keys of data subjects",
+                                membership.group(keyStorage.group(), keyGroupNewcomer),
+                                keyMachine[0]));
                         specs.addAll(sideLedgers.reopen(peers, established));
                         return specs;
                     });
-            return new RunningVoter(voter, keyMachine[0], signer, sideLedgers, keys.cipher(), nodes, slot.rpc(), directory);
+            return new RunningVoter(
+                    voter, keyMachine[0], signer, sideLedgers, keys.cipher(), nodes, slot.rpc(), directory);
         } catch (RuntimeException e) {
             signer.close();
             close(sideLedgers);
@@ -107,7 +121,9 @@ record VoterLauncher(VoterSlot slot, Supplier<RaftMembership> members, RaftSetti
      */
     private void initSideLedgerProgress(RaftMembership membership, boolean newcomer, boolean established) {
         VoterDirectory directory = slot.directory();
-        Set<String> onDisk = SideLedgerDirectory.list(directory).stream().map(SideLedgerDirectory::name).collect(Collectors.toSet());
+        Set<String> onDisk = SideLedgerDirectory.list(directory).stream()
+                .map(SideLedgerDirectory::name)
+                .collect(Collectors.toSet());
         Optional<SideLedgerProgress> progress = SideLedgerProgress.read(directory);
         boolean lost =
                 progress.filter(known -> !onDisk.containsAll(known.ledgers())).isPresent();

@@ -4,20 +4,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.AppendResult;
+import org.chancery.ledger.Checkpoint;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.DiskSpace;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerStatus;
-import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
@@ -132,7 +132,9 @@ class VoterLedger implements Ledger {
     public Checkpoint publishedCheckpoint() {
         Checkpoint newest = checkpoint();
         return checkpointSelector.select(
-                newest, witnesses().awaitCosigned(0, Duration.ZERO), store().head().size());
+                newest,
+                witnesses().awaitCosigned(0, Duration.ZERO),
+                store().head().size());
     }
 
     @Override
@@ -153,8 +155,8 @@ class VoterLedger implements Ledger {
     @Override
     public Receipt receipt(long index) {
         LedgerReplica replica = replica();
-        Checkpoint covering =
-                awaitCosigned(index + 1).orElseGet(() -> replica.signer().awaitCovering(index + 1, RECEIPT_TIMEOUT_MILLIS));
+        Checkpoint covering = awaitCosigned(index + 1)
+                .orElseGet(() -> replica.signer().awaitCovering(index + 1, RECEIPT_TIMEOUT_MILLIS));
         return ReceiptFactory.of(replica.store(), index, covering);
     }
 

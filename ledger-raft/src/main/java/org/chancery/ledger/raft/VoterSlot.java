@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.MerkleHasher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,7 +89,8 @@ final class VoterSlot {
      */
     TreeHead head(Optional<String> side) {
         try {
-            running.flatMap(voter -> side.isEmpty() ? Optional.of(voter.main()) : side.flatMap(voter.sideLedgers()::replica))
+            running.flatMap(voter ->
+                            side.isEmpty() ? Optional.of(voter.main()) : side.flatMap(voter.sideLedgers()::replica))
                     .ifPresent(replica -> lastHeads.put(side, replica.store().head()));
         } catch (LedgerException storeFailed) {
             LOG.debug("{} cannot read its tree head", id, storeFailed);

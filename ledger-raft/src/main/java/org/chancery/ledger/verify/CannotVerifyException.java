@@ -3,7 +3,6 @@ package org.chancery.ledger.verify;
 /** A verification could not be performed. The reason is a message bundle key. */
 final class CannotVerifyException extends Exception {
 
-
     private final String key;
     private final transient Object[] values;
 

@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.FindingFingerprint;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.CertificationStatus;
 
 /**
  * One witness's certificate for an ended case: a C2SP signed-note under its conformance key, whose type determines the
@@ -285,7 +285,8 @@ public record CaseCertificateNote(
         Map<List<String>, Set<String>> fingerprints = new HashMap<>();
         for (Finding item : findingsOfKind(RECORDED)) {
             if (item.details().containsKey("of") && item.details().containsKey("what")) {
-                fingerprints.computeIfAbsent(
+                fingerprints
+                        .computeIfAbsent(
                                 List.of(
                                         item.details().get("of"),
                                         item.element(),

@@ -75,7 +75,8 @@ final class CertificateFindingFormatter {
     }
 
     private String formatEach(StructuredMessage.Term term, UnaryOperator<String> name) {
-        return String.join(messages.format("list.and"), term.values().stream().map(name).toList());
+        return String.join(
+                messages.format("list.and"), term.values().stream().map(name).toList());
     }
 
     private String formatPerson(StructuredMessage.Term term, List<StructuredMessage.Term> before) {
@@ -88,7 +89,9 @@ final class CertificateFindingFormatter {
 
     private String formatOfficer(String value) {
         String[] parts = value.split(" ", 2);
-        return parts.length < 2 ? value : messages.format("officer", messages.organisation(parts[0]), messages.role(parts[1]));
+        return parts.length < 2
+                ? value
+                : messages.format("officer", messages.organisation(parts[0]), messages.role(parts[1]));
     }
 
     private String formatTime(String value) {

@@ -85,7 +85,8 @@ public record CertificationPolicy(String origin, Map<String, VerifierKey> witnes
         } catch (MalformedTextException e) {
             throw e.withLineOffset(number - 1);
         }
-        boolean known = witnessKeys.values().stream().anyMatch(other -> Arrays.equals(other.publicKey(), key.publicKey()));
+        boolean known =
+                witnessKeys.values().stream().anyMatch(other -> Arrays.equals(other.publicKey(), key.publicKey()));
         require(!known && witnessKeys.putIfAbsent(tokens[1], key) == null, number, FormatError.BAD_POLICY_NAME);
     }
 
@@ -159,7 +160,10 @@ public record CertificationPolicy(String origin, Map<String, VerifierKey> witnes
      *     and one that reports a deviation still vetoes.
      */
     public CertificationStatus evaluate(
-            String caseName, long lastLeaf, List<CaseCertificateNote> certificates, List<CaseCertificateNote> rejected) {
+            String caseName,
+            long lastLeaf,
+            List<CaseCertificateNote> certificates,
+            List<CaseCertificateNote> rejected) {
         Map<String, CaseCertificateNote> latest = latestCertificates(caseName, lastLeaf, certificates);
         Map<String, CaseCertificateNote> retractions = retractions(caseName, latest, rejected);
         CertificationStatus status = new CertificationStatus(
@@ -184,11 +188,15 @@ public record CertificationPolicy(String origin, Map<String, VerifierKey> witnes
 
     /** Returns the certificates on which {@link #evaluate} bases its result. */
     public List<CaseCertificateNote> countedCertificates(
-            String caseName, long lastLeaf, List<CaseCertificateNote> certificates, List<CaseCertificateNote> rejected) {
+            String caseName,
+            long lastLeaf,
+            List<CaseCertificateNote> certificates,
+            List<CaseCertificateNote> rejected) {
         Map<String, CaseCertificateNote> latest = latestCertificates(caseName, lastLeaf, certificates);
         Map<String, CaseCertificateNote> retractions = retractions(caseName, latest, rejected);
         return latest.entrySet().stream()
-                .filter(one -> !one.getValue().verdict().allowsCertification() || !retractions.containsKey(one.getKey()))
+                .filter(one ->
+                        !one.getValue().verdict().allowsCertification() || !retractions.containsKey(one.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
     }

@@ -36,8 +36,11 @@ public record CheckpointText(String origin, TreeHead head, List<String> extensio
         if (size.isEmpty()) {
             throw new MalformedTextException(2, FormatError.BAD_SIZE);
         }
-        Hash root = CanonicalParser.hash(lines.get(2)).orElseThrow(() -> new MalformedTextException(3, FormatError.BAD_HASH));
+        Hash root = CanonicalParser.hash(lines.get(2))
+                .orElseThrow(() -> new MalformedTextException(3, FormatError.BAD_HASH));
         return new CheckpointText(
-                lines.getFirst(), new TreeHead(size.getAsLong(), root), lines.subList(FIRST_EXTENSION - 1, lines.size()));
+                lines.getFirst(),
+                new TreeHead(size.getAsLong(), root),
+                lines.subList(FIRST_EXTENSION - 1, lines.size()));
     }
 }

@@ -69,13 +69,15 @@ final class CommitmentVerifier {
         return commitments.size() >= values.size()
                 ? Optional.empty()
                 : Optional.of(new ReceiptVerdict.Altered(
-                        ReceiptVerdict.Part.FIELD_ADDED, values.get(commitments.size()).name()));
+                        ReceiptVerdict.Part.FIELD_ADDED,
+                        values.get(commitments.size()).name()));
     }
 
     private static boolean matches(CommittedValue value, Commitment commitment) {
         return value.opened()
                 .map(disclosure -> hash(value.name(), disclosure).equals(commitment.hash())
-                        && disclosure.personal()
+                        && disclosure
+                                .personal()
                                 .map(personal ->
                                         commitment(personal, value.name()).equals(disclosure.value()))
                                 .orElse(true))

@@ -72,7 +72,8 @@ final class CommittedValueCodec {
         return personal instanceof Map<?, ?> fields && fields.keySet().equals(PERSONAL_FIELDS)
                 ? salt(fields)
                         .flatMap(salt -> textWithoutNul(fields, "case")
-                                .flatMap(number -> textWithoutNul(fields, "text").map(text -> new PersonalField(number, salt, text))))
+                                .flatMap(number -> textWithoutNul(fields, "text")
+                                        .map(text -> new PersonalField(number, salt, text))))
                 : Optional.empty();
     }
 

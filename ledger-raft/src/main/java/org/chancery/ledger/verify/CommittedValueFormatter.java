@@ -48,7 +48,9 @@ record CommittedValueFormatter(VerifierMessages messages, ZoneId zone, Map<Strin
     }
 
     String formatValue(CommittedValue value) {
-        return value.opened().map(disclosure -> formatDisclosure(value.name(), disclosure)).orElseGet(() -> messages.format("values.withheld"));
+        return value.opened()
+                .map(disclosure -> formatDisclosure(value.name(), disclosure))
+                .orElseGet(() -> messages.format("values.withheld"));
     }
 
     private String formatDisclosure(String name, Disclosure disclosure) {
@@ -135,7 +137,9 @@ record CommittedValueFormatter(VerifierMessages messages, ZoneId zone, Map<Strin
             case String text -> formatTime(text).orElseGet(() -> formatChoice(name, text));
             case List<?> list when list.isEmpty() -> messages.format("value.empty");
             case List<?> list ->
-                list.stream().map(each -> formatJson(name, each)).collect(Collectors.joining(messages.format("list.and")));
+                list.stream()
+                        .map(each -> formatJson(name, each))
+                        .collect(Collectors.joining(messages.format("list.and")));
             case Map<?, ?> members ->
                 members.entrySet().stream()
                         .map(each -> messages.format(

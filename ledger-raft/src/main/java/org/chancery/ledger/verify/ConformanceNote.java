@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.ConformanceFinding;
 
 /**
  * A witness's statement that a log's entries are conformant, except for the listed findings. It is a C2SP signed-note
@@ -58,8 +58,9 @@ public record ConformanceNote(
         long unchecked = allFindings.stream()
                 .filter(ConformanceFinding.Unchecked.class::isInstance)
                 .count();
-        long recorded =
-                allFindings.stream().filter(ConformanceFinding.Recorded.class::isInstance).count();
+        long recorded = allFindings.stream()
+                .filter(ConformanceFinding.Recorded.class::isInstance)
+                .count();
         List<String> lines = new ArrayList<>(List.of(
                 FIRST_LINE,
                 origin,
@@ -71,7 +72,8 @@ public record ConformanceNote(
         if (recorded > 0) {
             lines.add("recorded " + recorded);
         }
-        lines.add("findings " + FindingListCodec.digest(FindingListCodec.format(allFindings)).base64());
+        lines.add("findings "
+                + FindingListCodec.digest(FindingListCodec.format(allFindings)).base64());
         return String.join("\n", lines) + "\n";
     }
 
@@ -83,7 +85,8 @@ public record ConformanceNote(
         if (lines.size() != 8 && !recorded || !lines.getFirst().equals(FIRST_LINE)) {
             throw new MalformedTextException(1, FormatError.NOT_A_STATEMENT);
         }
-        Hash root = CanonicalParser.hash(lines.get(3)).orElseThrow(() -> new MalformedTextException(4, FormatError.BAD_HASH));
+        Hash root = CanonicalParser.hash(lines.get(3))
+                .orElseThrow(() -> new MalformedTextException(4, FormatError.BAD_HASH));
         int last = lines.size() - 1;
         long recordings = recorded ? number(lines, 7, "recorded ") : 0;
         if (recorded && recordings == 0) {
@@ -113,7 +116,8 @@ public record ConformanceNote(
     }
 
     private static long number(List<String> lines, int index, String label) throws MalformedTextException {
-        OptionalLong number = value(lines, index, label).map(CanonicalParser::number).orElse(OptionalLong.empty());
+        OptionalLong number =
+                value(lines, index, label).map(CanonicalParser::number).orElse(OptionalLong.empty());
         return number.orElseThrow(() -> malformed(index));
     }
 

@@ -42,8 +42,8 @@ record ErasureReport(Map<?, ?> transition, String subject, String time, Map<Stri
         receipt.values().stream()
                 .filter(value -> value.transition() == transition)
                 .forEach(value -> value.opened()
-                        .ifPresent(
-                                disclosure -> disclosed.put(value.name(), disclosure.value().replace("\"", ""))));
+                        .ifPresent(disclosure ->
+                                disclosed.put(value.name(), disclosure.value().replace("\"", ""))));
         return disclosed;
     }
 

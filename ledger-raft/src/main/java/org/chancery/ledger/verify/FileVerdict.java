@@ -24,7 +24,10 @@ record FileVerdict(Path name, byte[] bytes, ReceiptVerdict individualVerdict, Re
                 individual.stream().flatMap(FileVerdict::records).toList();
         return Stream.iterate(0, i -> i < files.size(), i -> i + 1)
                 .map(i -> new FileVerdict(
-                        files.get(i).name(), files.get(i).bytes(), individual.get(i), StatusRevocationChecker.check(individual.get(i), records)))
+                        files.get(i).name(),
+                        files.get(i).bytes(),
+                        individual.get(i),
+                        StatusRevocationChecker.check(individual.get(i), records)))
                 .min(Comparator.comparingInt(FileVerdict::rank))
                 .orElseThrow();
     }

@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import org.chancery.ledger.Hash;
 import org.chancery.ledger.ConformanceFinding;
+import org.chancery.ledger.Hash;
 
 /**
  * Formats and parses the list that a conformance statement commits to: one line per finding, in log order.
@@ -89,7 +89,8 @@ public final class FindingListCodec {
         throw new MalformedTextException(number, FormatError.NOT_A_STATEMENT);
     }
 
-    private static ConformanceFinding parseRecorded(String[] fields, long leaf, int number) throws MalformedTextException {
+    private static ConformanceFinding parseRecorded(String[] fields, long leaf, int number)
+            throws MalformedTextException {
         String[] deviation = fields[4].split(" ", 2);
         OptionalLong deviationLeaf = CanonicalParser.number(deviation[0]);
         if (deviationLeaf.isEmpty() || deviation.length < 2) {

@@ -24,7 +24,8 @@ record KeyChangeRecord(String origin, List<KeyEvent> events, List<OfficerSignatu
     record OfficerSignature(VerifierKey key, byte[] signature) {
 
         boolean verify(byte[] signedText) {
-            return key.algorithm().isCanonical(signature) && key.algorithm().verify(key.publicKey(), signedText, signature);
+            return key.algorithm().isCanonical(signature)
+                    && key.algorithm().verify(key.publicKey(), signedText, signature);
         }
     }
 
@@ -68,8 +69,8 @@ record KeyChangeRecord(String origin, List<KeyEvent> events, List<OfficerSignatu
         }
         byte[] signedText = KeyEvent.signingText(origin, events).getBytes(StandardCharsets.UTF_8);
         List<OfficerSignature> relevant = authority.stream()
-                .filter(signed ->
-                        officers.map(known -> known.canAuthorize(signed.key(), index)).orElse(true))
+                .filter(signed -> officers.map(known -> known.canAuthorize(signed.key(), index))
+                        .orElse(true))
                 .toList();
         SortedSet<String> names = new TreeSet<>();
         relevant.stream()

@@ -84,7 +84,9 @@ public record KeyOfficers(List<Officer> all) {
      */
     public List<KeyEvent> authorizedEvents(String record, String origin, long index) {
         KeyChangeRecord parsed = KeyChangeRecord.of(record, origin);
-        return parsed.checkAuthority(Optional.of(this), index) instanceof KeyAuthority.Authorized ? parsed.events() : List.of();
+        return parsed.checkAuthority(Optional.of(this), index) instanceof KeyAuthority.Authorized
+                ? parsed.events()
+                : List.of();
     }
 
     /** Returns the active officers. */

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  * @param events the key events in log order, including unauthorised ones, which confer no trust
  */
 public record KeyRevocations(
-        Map<String, Long> maxTreeSize, Map<String, Instant> retiredAt, Map<String, Instant> compromisedSince, List<RecordedKeyEvent> events) {
+        Map<String, Long> maxTreeSize,
+        Map<String, Instant> retiredAt,
+        Map<String, Instant> compromisedSince,
+        List<RecordedKeyEvent> events) {
 
     /** No revocations. */
     public static final KeyRevocations NONE = new KeyRevocations(Map.of(), Map.of(), Map.of(), List.of());
@@ -67,12 +70,15 @@ public record KeyRevocations(
                 maxTreeSize,
                 retiredAt,
                 compromisedSince,
-                all.stream().sorted(Comparator.comparingLong(RecordedKeyEvent::index)).toList());
+                all.stream()
+                        .sorted(Comparator.comparingLong(RecordedKeyEvent::index))
+                        .toList());
     }
 
     /** Returns why the key's signature is not accepted on this checkpoint; empty if it is. */
     Optional<ReceiptVerdict> checkRevoked(VerifierKey key, CheckpointNote checkpoint, WitnessPolicy policy) {
-        Optional<ReceiptVerdict> unauthorized = unauthorizedEvents().filter(recorded -> recorded.event().key().equals(key))
+        Optional<ReceiptVerdict> unauthorized = unauthorizedEvents()
+                .filter(recorded -> recorded.event().key().equals(key))
                 .findFirst()
                 .map(KeyRevocations::unauthorizedVerdict);
         if (unauthorized.isPresent()) {
@@ -80,7 +86,9 @@ public record KeyRevocations(
         }
         Optional<Instant> compromise = Optional.ofNullable(compromisedSince.get(key.text()));
         if (compromise.isPresent()
-                && witnessedAt(checkpoint, policy).filter(compromise.get()::isAfter).isEmpty()) {
+                && witnessedAt(checkpoint, policy)
+                        .filter(compromise.get()::isAfter)
+                        .isEmpty()) {
             return Optional.of(new ReceiptVerdict.KeyRevoked(key.text(), compromise));
         }
         return wasRetired(key, checkpoint, policy)
@@ -100,7 +108,8 @@ public record KeyRevocations(
 
     /** Explains an untrusted signer whose key appears in an unauthorised entry. */
     Optional<ReceiptVerdict> unauthorizedVerdict(CheckpointNote checkpoint) {
-        return unauthorizedEvents().filter(recorded -> checkpoint.note().signatures().stream()
+        return unauthorizedEvents()
+                .filter(recorded -> checkpoint.note().signatures().stream()
                         .anyMatch(line -> recorded.event().key().matches(line)))
                 .findFirst()
                 .map(KeyRevocations::unauthorizedVerdict);

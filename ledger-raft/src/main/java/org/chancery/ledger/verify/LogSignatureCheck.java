@@ -36,7 +36,8 @@ record LogSignatureCheck(List<VerifierKey> signers, Optional<ReceiptVerdict> rej
         List<VerifierKey> unrevoked = signed.stream()
                 .filter(key -> checkRevoked(key, checkpoint, trust).isEmpty())
                 .toList();
-        Optional<ReceiptVerdict> revocation = ed25519(unrevoked).or(() -> main(signed)).flatMap(key -> checkRevoked(key, checkpoint, trust));
+        Optional<ReceiptVerdict> revocation =
+                ed25519(unrevoked).or(() -> main(signed)).flatMap(key -> checkRevoked(key, checkpoint, trust));
         if (revocation.isPresent()) {
             return rejected(revocation.get());
         }
@@ -58,7 +59,8 @@ record LogSignatureCheck(List<VerifierKey> signers, Optional<ReceiptVerdict> rej
                 : rejected(new ReceiptVerdict.NotSigned(missing));
     }
 
-    private static Optional<ReceiptVerdict> checkRevoked(VerifierKey key, CheckpointNote checkpoint, VerifierTrust trust) {
+    private static Optional<ReceiptVerdict> checkRevoked(
+            VerifierKey key, CheckpointNote checkpoint, VerifierTrust trust) {
         return trust.sourcesOf(key)
                 .flatMap(known -> trust.revocations().checkRevoked(known, checkpoint, trust.policy()).stream())
                 .findFirst();

@@ -49,7 +49,8 @@ public final class MerkleFrontier {
      */
     public static MerkleFrontier of(long size, List<Hash> nodes) {
         if (size < 0 || Long.bitCount(size) != nodes.size()) {
-            throw new IllegalArgumentException("a tree of " + size + " entries does not have " + nodes.size() + " subtrees");
+            throw new IllegalArgumentException(
+                    "a tree of " + size + " entries does not have " + nodes.size() + " subtrees");
         }
         MerkleFrontier frontier = new MerkleFrontier();
         frontier.size = size;

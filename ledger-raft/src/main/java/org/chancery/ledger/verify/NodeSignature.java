@@ -54,10 +54,11 @@ public record NodeSignature(String node, VerifierKey key) {
                     && key.algorithm().label().equals(match.group(1));
             return CanonicalParser.base64(match.group(3))
                     .filter(value -> matches
-                            && !FIELD_PATTERN.matcher(signed).find() // otherwise two verifiers could strip different occurrences
+                            && !FIELD_PATTERN
+                                    .matcher(signed)
+                                    .find() // otherwise two verifiers could strip different occurrences
                             && key.algorithm().isCanonical(value)
-                            && key.algorithm()
-                                    .verify(key.publicKey(), signed.getBytes(StandardCharsets.UTF_8), value))
+                            && key.algorithm().verify(key.publicKey(), signed.getBytes(StandardCharsets.UTF_8), value))
                     .map(value -> new NodeSignature(key.name(), key));
         } catch (MalformedTextException e) {
             return Optional.empty();

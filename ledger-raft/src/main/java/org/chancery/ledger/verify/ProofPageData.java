@@ -168,7 +168,8 @@ public record ProofPageData(
         }
         String block = Base64.getEncoder().encodeToString(json().getBytes(StandardCharsets.UTF_8));
         String template = resource("page.html");
-        int at = template.indexOf(OPEN) + OPEN.length(); // the first occurrence: the script below contains the same marker
+        int at = template.indexOf(OPEN)
+                + OPEN.length(); // the first occurrence: the script below contains the same marker
         return template.substring(0, at) + block + template.substring(at);
     }
 

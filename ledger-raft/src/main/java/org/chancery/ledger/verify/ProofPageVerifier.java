@@ -48,7 +48,8 @@ final class ProofPageVerifier {
             if (!(verdict instanceof ReceiptVerdict.Valid valid)) {
                 return verdict;
             }
-            if (valid.values().isEmpty() && CommitmentVerifier.of(valid.record()).count() > 0) {
+            if (valid.values().isEmpty()
+                    && CommitmentVerifier.of(valid.record()).count() > 0) {
                 return new ReceiptVerdict.Altered(ReceiptVerdict.Part.FIELDS_HIDDEN, Long.toString(valid.index()));
             }
             records.add(valid);
@@ -101,8 +102,8 @@ final class ProofPageVerifier {
         if (page.deployment().isEmpty()) {
             return page.files().isEmpty()
                     ? Optional.empty()
-                    : Optional.of(
-                            new ReceiptVerdict.Altered(ReceiptVerdict.Part.FILE, page.files().firstKey()));
+                    : Optional.of(new ReceiptVerdict.Altered(
+                            ReceiptVerdict.Part.FILE, page.files().firstKey()));
         }
         ReceiptVerdict verdict = receipts.verify(utf8(page.deployment()));
         if (!(verdict instanceof ReceiptVerdict.Valid deployment)) {

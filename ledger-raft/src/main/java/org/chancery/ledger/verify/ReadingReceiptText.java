@@ -38,7 +38,8 @@ public record ReadingReceiptText(SaltedReading line, long index, List<Hash> proo
         if (!lines.next().equals(FIRST_LINE)) {
             throw lines.malformed(FormatError.NOT_A_RECEIPT);
         }
-        SaltedReading line = SaltedReading.parse(lines.next()).orElseThrow(() -> lines.malformed(FormatError.BAD_VALUE));
+        SaltedReading line =
+                SaltedReading.parse(lines.next()).orElseThrow(() -> lines.malformed(FormatError.BAD_VALUE));
         long index = ReceiptText.parseIndex(lines);
         List<Hash> proof = ReceiptText.parseProof(lines);
         try {
@@ -72,7 +73,8 @@ public record ReadingReceiptText(SaltedReading line, long index, List<Hash> proo
     private static Optional<TreeHead> tree(Map<String, Object> record) {
         return record.get("events") instanceof StrictJson.Number size && record.get("root") instanceof String root
                 ? CanonicalParser.hash(root)
-                        .map(hash -> new TreeHead(CanonicalParser.number(size.literal()).orElse(0), hash))
+                        .map(hash -> new TreeHead(
+                                CanonicalParser.number(size.literal()).orElse(0), hash))
                 : Optional.empty();
     }
 }

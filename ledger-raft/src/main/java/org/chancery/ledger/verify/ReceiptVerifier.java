@@ -41,7 +41,9 @@ public final class ReceiptVerifier {
                 ReceiptVerdict entry = verifySide(receipt.entry());
                 return entry instanceof ReceiptVerdict.Anchored valid ? receipt.verifyAgainst(valid) : entry;
             }
-            return SideReceiptText.hasHeader(file) ? verifySide(SideReceiptText.parse(file)) : verify(parseCanonical(file));
+            return SideReceiptText.hasHeader(file)
+                    ? verifySide(SideReceiptText.parse(file))
+                    : verify(parseCanonical(file));
         } catch (MalformedTextException e) {
             return new ReceiptVerdict.Malformed(e.line(), e.error());
         }
@@ -102,7 +104,9 @@ public final class ReceiptVerifier {
             return problem.get();
         }
         return status.met()
-                ? valid(receipt, new ReceiptVerdict.Cosignatures(status.signed(), unknownSigners(checkpoint.note(), log)))
+                ? valid(
+                        receipt,
+                        new ReceiptVerdict.Cosignatures(status.signed(), unknownSigners(checkpoint.note(), log)))
                 : new ReceiptVerdict.NotWitnessed(status.missing());
     }
 

@@ -37,6 +37,7 @@ public final class SiblingLogs {
 
     /** Returns whether the other log is this one or is named as its side ledger. */
     public static boolean isSameOrSibling(String log, String other) {
-        return log.equals(other) || name(other).matches(SideLedgerService.NAME_PATTERN) && other.equals(of(log, name(other)));
+        return log.equals(other)
+                || name(other).matches(SideLedgerService.NAME_PATTERN) && other.equals(of(log, name(other)));
     }
 }

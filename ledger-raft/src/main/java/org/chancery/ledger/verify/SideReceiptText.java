@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.Hash;
+import org.chancery.ledger.SideLedgerAnchor;
 
 /**
  * A parsed side ledger receipt; the package documentation describes the format.
@@ -79,15 +79,18 @@ public record SideReceiptText(String record, String log, long index, List<Hash> 
 
     /** Verifies the record against the already verified main ledger entry. */
     ReceiptVerdict verifyAgainst(ReceiptVerdict.Valid valid) {
-        Optional<SideLedgerAnchor> anchor = SideLedgerAnchor.findAll(valid.record().getBytes(StandardCharsets.UTF_8)).stream()
-                .filter(one -> one.log().equals(log) && one.isSiblingOf(valid.origin()))
-                .findFirst();
+        Optional<SideLedgerAnchor> anchor =
+                SideLedgerAnchor.findAll(valid.record().getBytes(StandardCharsets.UTF_8)).stream()
+                        .filter(one -> one.log().equals(log) && one.isSiblingOf(valid.origin()))
+                        .findFirst();
         if (anchor.isEmpty()) {
             return new ReceiptVerdict.Altered(ReceiptVerdict.Part.ANCHOR, log);
         }
         Hash leaf = new Hash(MerkleHasher.leaf(record.getBytes(StandardCharsets.UTF_8)));
-        return MerkleProofVerifier.verifyInclusion(index, leaf, proof, anchor.get().head())
-                ? new ReceiptVerdict.Anchored(valid, log, index, anchor.get().head().size(), record)
+        return MerkleProofVerifier.verifyInclusion(
+                        index, leaf, proof, anchor.get().head())
+                ? new ReceiptVerdict.Anchored(
+                        valid, log, index, anchor.get().head().size(), record)
                 : new ReceiptVerdict.Altered(ReceiptVerdict.Part.SIDE_RECORD_OR_PROOF, log);
     }
 }

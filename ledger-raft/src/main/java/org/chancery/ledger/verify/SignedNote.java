@@ -45,7 +45,8 @@ public record SignedNote(String text, List<Signature> signatures) {
         requireNoControls(note);
         int split = note.lastIndexOf("\n\n");
         if (split < 0 || !note.endsWith("\n")) {
-            throw new MalformedTextException(countLines(note), split < 0 ? FormatError.NO_EMPTY_LINE : FormatError.ENDS_EARLY);
+            throw new MalformedTextException(
+                    countLines(note), split < 0 ? FormatError.NO_EMPTY_LINE : FormatError.ENDS_EARLY);
         }
         String text = note.substring(0, split + 1);
         int line = countLines(text) + 1;

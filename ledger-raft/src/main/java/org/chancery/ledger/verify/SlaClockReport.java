@@ -27,7 +27,8 @@ final class SlaClockReport {
     @SuppressWarnings("unchecked") // JSON object keys are strings
     private void apply(ReceiptVerdict.Valid receipt, String subject) {
         Map<String, Object> record = StrictJson.parseObject(receipt.record()).orElse(Map.of());
-        Optional<Instant> time = record.get("time") instanceof String text ? CanonicalParser.instant(text) : Optional.empty();
+        Optional<Instant> time =
+                record.get("time") instanceof String text ? CanonicalParser.instant(text) : Optional.empty();
         if (time.isEmpty() || !(record.get("transitions") instanceof List<?> transitions)) {
             return;
         }

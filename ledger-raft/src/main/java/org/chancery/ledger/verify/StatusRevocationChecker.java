@@ -66,7 +66,8 @@ final class StatusRevocationChecker {
     /** The last status that a record states of each case. */
     private static Collection<CaseStatus> statuses(ReceiptVerdict.Valid receipt) {
         Map<String, Object> record = StrictJson.parseObject(receipt.record()).orElse(Map.of());
-        Optional<Instant> time = record.get("time") instanceof String text ? CanonicalParser.instant(text) : Optional.empty();
+        Optional<Instant> time =
+                record.get("time") instanceof String text ? CanonicalParser.instant(text) : Optional.empty();
         if (time.isEmpty() || !(record.get("transitions") instanceof List<?> transitions)) {
             return List.of();
         }

@@ -36,7 +36,8 @@ public final class TransitionParser {
     }
 
     private static Map<String, Object> fields(byte[] publicPart) {
-        return StrictJson.parseObject(new String(publicPart, StandardCharsets.UTF_8)).orElse(Map.of());
+        return StrictJson.parseObject(new String(publicPart, StandardCharsets.UTF_8))
+                .orElse(Map.of());
     }
 
     @SuppressWarnings("unchecked") // JSON object keys are strings

@@ -35,7 +35,8 @@ public final class VerifierKey extends NotePublicKey {
     }
 
     private static Optional<VerifierKey> decode(String name, byte[] encoded) {
-        return SignatureAlgorithm.decodeKey(encoded).map(key -> new VerifierKey(name, key.algorithm(), key.publicKey()));
+        return SignatureAlgorithm.decodeKey(encoded)
+                .map(key -> new VerifierKey(name, key.algorithm(), key.publicKey()));
     }
 
     /** Returns the same key under another log's name; see {@link SiblingLogs}. */

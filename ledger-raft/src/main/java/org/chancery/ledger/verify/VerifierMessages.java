@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.ResourceBundle;
 import org.chancery.ledger.FindingMessages;
-import org.chancery.ledger.TextSanitizer;
 import org.chancery.ledger.ReceiptReading;
+import org.chancery.ledger.TextSanitizer;
 
 /** The verifier's messages, in Chinese or otherwise English. */
 final class VerifierMessages {
@@ -117,22 +117,29 @@ final class VerifierMessages {
                 format("valid", formatTime(page.asOf())) + "\n"
                         + format("valid.case", page.records().size(), page.origin(), page.subject()) + "\n"
                         + format("valid.address", page.url());
-            case ReceiptVerdict.Anchored side -> format("valid", formatTime(side.anchor().asOf())) + "\n" + describeAnchored(side);
+            case ReceiptVerdict.Anchored side ->
+                format("valid", formatTime(side.anchor().asOf())) + "\n" + describeAnchored(side);
             case ReceiptVerdict.Measured(ReceiptVerdict.Anchored entry, ReceiptReading reading) ->
-                format("valid", formatTime(entry.anchor().asOf())) + "\n" + reading(reading) + "\n" + describeAnchored(entry);
+                format("valid", formatTime(entry.anchor().asOf())) + "\n" + reading(reading) + "\n"
+                        + describeAnchored(entry);
             case ReceiptVerdict.Revoked revoked ->
                 format("revoked", status(revoked.status()), formatTime(revoked.since())) + "\n"
                         + format("revoked.detail", formatTime(revoked.receipt().asOf()), revoked.byIndex());
-            case ReceiptVerdict.Altered altered -> format("altered", format("altered." + altered.part(), altered.field()));
-            case ReceiptVerdict.UnknownSigner unknown -> format("unknown", unknown.name()) + "\n" + format("unknown.detail");
+            case ReceiptVerdict.Altered altered ->
+                format("altered", format("altered." + altered.part(), altered.field()));
+            case ReceiptVerdict.UnknownSigner unknown ->
+                format("unknown", unknown.name()) + "\n" + format("unknown.detail");
             case ReceiptVerdict.NotWitnessed failure -> format("unwitnessed", String.join(", ", failure.missing()));
             case ReceiptVerdict.KeyRevoked ended ->
-                ended.stolenSince().map(since -> format("stolen", formatTime(since))).orElseGet(() -> format("retired")) + "\n"
-                        + format("ended.detail", ended.key());
+                ended.stolenSince()
+                                .map(since -> format("stolen", formatTime(since)))
+                                .orElseGet(() -> format("retired")) + "\n" + format("ended.detail", ended.key());
             case ReceiptVerdict.KeyUnauthorized failure ->
-                format("notordered", failure.index()) + "\n" + format("notordered.detail", failure.key(), describeAuthority(failure.authority()));
+                format("notordered", failure.index()) + "\n"
+                        + format("notordered.detail", failure.key(), describeAuthority(failure.authority()));
             case ReceiptVerdict.NotSigned failure -> format("notsigned", String.join(", ", failure.algorithms()));
-            case ReceiptVerdict.Malformed malformed -> format("malformed", malformed.line(), format("flaw." + malformed.error()));
+            case ReceiptVerdict.Malformed malformed ->
+                format("malformed", malformed.line(), format("flaw." + malformed.error()));
         };
     }
 
@@ -145,7 +152,14 @@ final class VerifierMessages {
     private String reading(ReceiptReading reading) {
         String key = "quality." + reading.quality();
         String quality = bundle.containsKey(key) ? bundle.getString(key) : reading.quality();
-        return format("valid.reading", reading.device(), reading.attribute(), reading.value(), formatTime(reading.at()), reading.sequence(), quality)
+        return format(
+                        "valid.reading",
+                        reading.device(),
+                        reading.attribute(),
+                        reading.value(),
+                        formatTime(reading.at()),
+                        reading.sequence(),
+                        quality)
                 .replace('\n', ' ');
     }
 
@@ -155,7 +169,8 @@ final class VerifierMessages {
         String description = switch (recorded.event()) {
             case KeyEvent.Added(VerifierKey key, VerifierKey after) -> format("keys.added", entry, key, after);
             case KeyEvent.Retired(VerifierKey key) -> format("keys.retired", entry, key);
-            case KeyEvent.Compromised(VerifierKey key, Instant since) -> format("keys.stolen", entry, key, formatTime(since));
+            case KeyEvent.Compromised(VerifierKey key, Instant since) ->
+                format("keys.stolen", entry, key, formatTime(since));
         };
         return List.of(description, "  " + describeAuthority(recorded.authority()));
     }
@@ -166,7 +181,8 @@ final class VerifierMessages {
             case KeyAuthority.Authorized ordered -> format("keys.ordered", names);
             case KeyAuthority.Claimed claimed when claimed.officers().isEmpty() -> format("keys.nobody");
             case KeyAuthority.Claimed claimed -> format("keys.claimed", names);
-            case KeyAuthority.Unauthorized failure when failure.officers().isEmpty() -> format("keys.unordered", failure.needed());
+            case KeyAuthority.Unauthorized failure
+            when failure.officers().isEmpty() -> format("keys.unordered", failure.needed());
             case KeyAuthority.Unauthorized failure -> format("keys.toofew", failure.needed(), names);
         };
     }

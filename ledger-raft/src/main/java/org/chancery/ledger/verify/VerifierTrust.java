@@ -46,17 +46,28 @@ public record VerifierTrust(
 
     /** Returns a copy that requires signatures with all these algorithms. */
     public VerifierTrust withRequiredAlgorithms(Set<SignatureAlgorithm> algorithms) {
-        return new VerifierTrust(rootKeys, history, policy, algorithms, officers, rootKeys, KeyRevocations.NONE).resolve();
+        return new VerifierTrust(rootKeys, history, policy, algorithms, officers, rootKeys, KeyRevocations.NONE)
+                .resolve();
     }
 
     /** Returns a copy that accepts only key events authorised by these officers. */
     public VerifierTrust withOfficers(KeyOfficers trustedOfficers) {
-        return new VerifierTrust(rootKeys, history, policy, required, Optional.of(trustedOfficers), rootKeys, KeyRevocations.NONE).resolve();
+        return new VerifierTrust(
+                        rootKeys,
+                        history,
+                        policy,
+                        required,
+                        Optional.of(trustedOfficers),
+                        rootKeys,
+                        KeyRevocations.NONE)
+                .resolve();
     }
 
     /** Returns a copy that also applies this key history. */
     public VerifierTrust withHistory(KeyHistory more) {
-        return new VerifierTrust(rootKeys, history.merge(more), policy, required, officers, rootKeys, KeyRevocations.NONE).resolve();
+        return new VerifierTrust(
+                        rootKeys, history.merge(more), policy, required, officers, rootKeys, KeyRevocations.NONE)
+                .resolve();
     }
 
     /** Returns whether a key with exactly this log's name is trusted. */

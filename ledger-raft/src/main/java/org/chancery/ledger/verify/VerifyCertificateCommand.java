@@ -33,7 +33,8 @@ final class VerifyCertificateCommand {
             case Outcome.Altered(String signer) -> printRejection("certificate.altered", signer);
             case Outcome.UnknownSigner(String name) -> printRejection("certificate.unknown", name);
             case Outcome.Mixed() -> printRejection("certificate.mixed");
-            case Outcome.Malformed(int line, FormatError error) -> printRejection("malformed", line, messages.format("flaw." + error));
+            case Outcome.Malformed(int line, FormatError error) ->
+                printRejection("malformed", line, messages.format("flaw." + error));
         };
     }
 
@@ -51,7 +52,8 @@ final class VerifyCertificateCommand {
                         "certificate.open",
                         status.signatures().stream().filter(status::isCounted).count(),
                         status.required())));
-        out.println(messages.format("certificate.case", first.caseName(), first.model(), first.origin(), genuine.last()));
+        out.println(
+                messages.format("certificate.case", first.caseName(), first.model(), first.origin(), genuine.last()));
         for (Certificate one : genuine.certificates()) {
             out.println("  "
                     + messages.format(
@@ -72,7 +74,8 @@ final class VerifyCertificateCommand {
         if (model != ModelElementNames.NONE && !same) {
             out.println("  " + messages.format("certificate.other-model"));
         }
-        CertificateFindingFormatter formatter = new CertificateFindingFormatter(messages, same ? model : ModelElementNames.NONE, zone);
+        CertificateFindingFormatter formatter =
+                new CertificateFindingFormatter(messages, same ? model : ModelElementNames.NONE, zone);
         genuine.certificates().stream()
                 .flatMap(one -> one.note().findings().stream())
                 .distinct()
@@ -80,7 +83,8 @@ final class VerifyCertificateCommand {
                         + messages.format(
                                 "certificate.finding." + finding.kind(),
                                 finding.leaf(),
-                                VerifierMessages.sanitize(formatter.format(finding).replace('\n', ' ')))));
+                                VerifierMessages.sanitize(
+                                        formatter.format(finding).replace('\n', ' ')))));
     }
 
     /** Returns the location of a node's certification policy. */

@@ -73,7 +73,8 @@ public final class VerifyCommand {
         } catch (InvalidPathException e) {
             err.println(messages.format("error.name", e.getInput()));
             return NOT_CHECKED;
-        } catch (RuntimeException | VirtualMachineError e) { // if uncaught, the exit code would be 1, which means not valid
+        } catch (RuntimeException
+                | VirtualMachineError e) { // if uncaught, the exit code would be 1, which means not valid
             err.println(messages.format("error.unexpected", e));
             return NOT_CHECKED;
         }
@@ -116,7 +117,8 @@ public final class VerifyCommand {
                 .withRequiredAlgorithms(request.required());
         return (request.officers().isEmpty()
                         ? trust
-                        : trust.withOfficers(loadOfficers(directory, request.officers().get())))
+                        : trust.withOfficers(
+                                loadOfficers(directory, request.officers().get())))
                 .withHistory(loadHistory(directory, request));
     }
 
@@ -128,7 +130,8 @@ public final class VerifyCommand {
             ZoneId zone = request.zone()
                     .or(() -> text.zone().flatMap(CommittedValueFormatter::parseZone))
                     .orElse(DEFAULT_ZONE);
-            CommittedValueFormatter formatter = new CommittedValueFormatter(messages, zone, messages.titles(text.files()));
+            CommittedValueFormatter formatter =
+                    new CommittedValueFormatter(messages, zone, messages.titles(text.files()));
             page.records().forEach(record -> printEntry(record, formatter));
             printClock(new SlaClockReport(page).lines(messages, zone));
             printKeyHistory(trust.withHistory(text.history()));
@@ -138,10 +141,12 @@ public final class VerifyCommand {
             printSideRecord(side, SideReceiptText.parse(file.bytes()), verifier);
         }
         if (file.individualVerdict() instanceof ReceiptVerdict.Measured measured) {
-            printSideRecord(measured.entry(), ReadingReceiptText.parse(file.bytes()).entry(), verifier);
+            printSideRecord(
+                    measured.entry(), ReadingReceiptText.parse(file.bytes()).entry(), verifier);
         }
         if (file.individualVerdict() instanceof ReceiptVerdict.Valid valid) {
-            CommittedValueFormatter formatter = new CommittedValueFormatter(messages, request.zone().orElse(DEFAULT_ZONE), Map.of());
+            CommittedValueFormatter formatter =
+                    new CommittedValueFormatter(messages, request.zone().orElse(DEFAULT_ZONE), Map.of());
             printErasures(valid);
             ReceiptText receipt = ReceiptText.parse(file.bytes());
             printDetails(receipt, verifier.signers(receipt), formatter);
@@ -157,7 +162,8 @@ public final class VerifyCommand {
         out.println();
         out.println(messages.format("anchor", side.anchor().index()));
         ReceiptText anchored = receipt.anchorReceipt();
-        printDetails(anchored, verifier.signers(anchored), new CommittedValueFormatter(messages, DEFAULT_ZONE, Map.of()));
+        printDetails(
+                anchored, verifier.signers(anchored), new CommittedValueFormatter(messages, DEFAULT_ZONE, Map.of()));
         printWitnesses(side.anchor());
     }
 
@@ -172,7 +178,8 @@ public final class VerifyCommand {
         }
         Path policyFile = request.policy().orElseGet(VerifyCertificateCommand::defaultPolicy);
         try {
-            CertificationPolicy policy = CertificationPolicy.parse(new String(read(directory.resolve(policyFile)), StandardCharsets.UTF_8));
+            CertificationPolicy policy =
+                    CertificationPolicy.parse(new String(read(directory.resolve(policyFile)), StandardCharsets.UTF_8));
             return new VerifyCertificateCommand(messages, out, request.zone().orElse(DEFAULT_ZONE))
                     .check(file, policy, loadModel(directory, request));
         } catch (MalformedTextException e) {
@@ -185,7 +192,8 @@ public final class VerifyCommand {
             return ModelElementNames.NONE;
         }
         return ModelElementNames.parse(read(directory.resolve(request.model().get())))
-                .orElseThrow(() -> new CannotVerifyException("error.model", request.model().get()));
+                .orElseThrow(() ->
+                        new CannotVerifyException("error.model", request.model().get()));
     }
 
     private void printClock(List<String> lines) {
@@ -202,7 +210,9 @@ public final class VerifyCommand {
         if (!events.isEmpty()) {
             out.println();
             out.println(messages.format("keys"));
-            events.stream().flatMap(event -> messages.keyEvent(event).stream()).forEach(line -> out.println("  " + line));
+            events.stream()
+                    .flatMap(event -> messages.keyEvent(event).stream())
+                    .forEach(line -> out.println("  " + line));
         }
     }
 
@@ -216,7 +226,9 @@ public final class VerifyCommand {
     private void printEntry(ReceiptVerdict.Valid record, CommittedValueFormatter formatter) {
         out.println();
         out.println(messages.format("entry", record.index()));
-        out.println(VerifierMessages.sanitize(JsonPrettyPrinter.format(record.record())).indent(2).stripTrailing());
+        out.println(VerifierMessages.sanitize(JsonPrettyPrinter.format(record.record()))
+                .indent(2)
+                .stripTrailing());
         record.values().forEach(value -> printValue(value, formatter));
     }
 
@@ -224,7 +236,9 @@ public final class VerifyCommand {
         CheckpointNote checkpoint = receipt.checkpoint();
         out.println();
         out.println(messages.format("record"));
-        out.println(VerifierMessages.sanitize(JsonPrettyPrinter.format(receipt.record())).indent(2).stripTrailing());
+        out.println(VerifierMessages.sanitize(JsonPrettyPrinter.format(receipt.record()))
+                .indent(2)
+                .stripTrailing());
         printValues(receipt, formatter);
         out.println();
         out.println(messages.format("proof"));
@@ -232,7 +246,9 @@ public final class VerifyCommand {
         printDetail("proof.index", receipt.index());
         printDetail("proof.size", checkpoint.head().size());
         printDetail("proof.leaf", leafHash(receipt));
-        printDetail("proof.path", messages.format("proof.path.value", receipt.proof().size()));
+        printDetail(
+                "proof.path",
+                messages.format("proof.path.value", receipt.proof().size()));
         printDetail("proof.root", checkpoint.head().root());
         signers.forEach(key -> printDetail("proof.signer." + key.algorithm().label(), key.text()));
         NodeSignature.findValid(receipt.record())
@@ -271,11 +287,13 @@ public final class VerifyCommand {
     private void printWitnesses(ReceiptVerdict.Valid receipt) {
         receipt.witnesses().signed().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .forEach(signed -> printDetail("proof.witness", signed.getKey() + ", " + messages.formatTime(signed.getValue())));
+                .forEach(signed ->
+                        printDetail("proof.witness", signed.getKey() + ", " + messages.formatTime(signed.getValue())));
         receipt.witnesses().unchecked().forEach(name -> printDetail("proof.unchecked", name));
     }
 
-    private static Optional<WitnessPolicy> loadPolicy(Path directory, VerifyOptions request) throws CannotVerifyException {
+    private static Optional<WitnessPolicy> loadPolicy(Path directory, VerifyOptions request)
+            throws CannotVerifyException {
         if (request.policy().isEmpty()) {
             return Optional.empty();
         }

@@ -49,7 +49,8 @@ record VerifyOptions(
                 officers = Optional.of(Path.of(arguments.get(++i)));
             } else if (argument.equals("--require") && i + 1 < arguments.size()) {
                 String label = arguments.get(++i);
-                required.add(SignatureAlgorithm.of(label).orElseThrow(() -> new CannotVerifyException("error.algorithm", label)));
+                required.add(SignatureAlgorithm.of(label)
+                        .orElseThrow(() -> new CannotVerifyException("error.algorithm", label)));
             } else if (argument.equals("--zone") && i + 1 < arguments.size() && zone.isEmpty()) {
                 zone = CommittedValueFormatter.parseZone(arguments.get(++i));
                 if (zone.isEmpty()) {

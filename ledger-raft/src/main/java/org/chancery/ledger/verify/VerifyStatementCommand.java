@@ -83,10 +83,12 @@ final class VerifyStatementCommand {
         try {
             Request request = parseArguments(arguments);
             List<VerifierKey> trusted = loadKeys(directory, request);
-            byte[] statement = read(directory.resolve(request.file.orElseThrow()), ConformanceStatementVerifier.MAX_BYTES);
+            byte[] statement =
+                    read(directory.resolve(request.file.orElseThrow()), ConformanceStatementVerifier.MAX_BYTES);
             Optional<byte[]> list = Optional.empty();
             if (request.findings.isPresent()) {
-                list = Optional.of(read(directory.resolve(request.findings.get()), ConformanceStatementVerifier.MAX_FINDINGS_BYTES));
+                list = Optional.of(read(
+                        directory.resolve(request.findings.get()), ConformanceStatementVerifier.MAX_FINDINGS_BYTES));
             }
             ModelElementNames model = loadModel(directory, request);
             Outcome outcome = new ConformanceStatementVerifier(trusted).verify(statement, list);
@@ -112,7 +114,8 @@ final class VerifyStatementCommand {
             case Outcome.UnknownSigner(String name) ->
                 messages.format("unknown", name) + "\n" + messages.format("statement.unknown");
             case Outcome.Malformed(boolean list, int line, FormatError error) ->
-                messages.format(list ? "statement.no-list" : "statement.malformed", line, messages.format("flaw." + error));
+                messages.format(
+                        list ? "statement.no-list" : "statement.malformed", line, messages.format("flaw." + error));
             case Outcome.Genuine genuine -> throw new IllegalStateException("not a rejection");
         };
     }
@@ -121,7 +124,8 @@ final class VerifyStatementCommand {
         ConformanceNote note = genuine.note();
         long size = note.head().size();
         boolean allConformant = note.deviations() + note.unchecked() == 0;
-        out.println(messages.format(allConformant ? "statement.all" : "statement.but", size, note.deviations(), note.unchecked()));
+        out.println(messages.format(
+                allConformant ? "statement.all" : "statement.but", size, note.deviations(), note.unchecked()));
         out.println(messages.format("statement.by", genuine.signer().name(), messages.formatTime(note.at())));
         if (entry.isPresent() && entry.getAsLong() >= size) {
             out.println(messages.format("statement.beyond", entry.getAsLong(), size));
@@ -134,7 +138,8 @@ final class VerifyStatementCommand {
         if (unknown) {
             out.println(messages.format("statement.list-wanted"));
         } else if (entry.isPresent()) {
-            out.println(messages.format(listed.isEmpty() ? "statement.entry.none" : "statement.entry", entry.getAsLong()));
+            out.println(
+                    messages.format(listed.isEmpty() ? "statement.entry.none" : "statement.entry", entry.getAsLong()));
         }
         listed.forEach(one -> printFinding(one, model));
         out.println();
@@ -149,7 +154,9 @@ final class VerifyStatementCommand {
 
     /** Prints the signed line, then the element's name from the model, which the statement does not prove. */
     private void printFinding(ConformanceFinding one, ModelElementNames model) {
-        out.println("  " + VerifierMessages.sanitize(FindingListCodec.format(List.of(one)).strip()));
+        out.println("  "
+                + VerifierMessages.sanitize(
+                        FindingListCodec.format(List.of(one)).strip()));
         String element = element(one);
         model.name(element).ifPresent(name -> out.println("    " + messages.format("statement.named", element, name)));
     }
@@ -159,7 +166,8 @@ final class VerifyStatementCommand {
             case ConformanceFinding.Deviation deviation -> deviation.leaf();
             case ConformanceFinding.Unchecked unchecked -> unchecked.leaf();
             case ConformanceFinding.Recorded recorded -> recorded.leaf();
-            case ConformanceFinding.Conformant() -> throw new IllegalStateException("conformant entries are not listed");
+            case ConformanceFinding.Conformant() ->
+                throw new IllegalStateException("conformant entries are not listed");
         };
     }
 
@@ -215,7 +223,8 @@ final class VerifyStatementCommand {
         if (request.model.isEmpty()) {
             return ModelElementNames.NONE;
         }
-        return ModelElementNames.parse(read(directory.resolve(request.model.get()), ConformanceStatementVerifier.MAX_FINDINGS_BYTES))
+        return ModelElementNames.parse(
+                        read(directory.resolve(request.model.get()), ConformanceStatementVerifier.MAX_FINDINGS_BYTES))
                 .orElseThrow(() -> new CannotVerifyException("error.model", request.model.get()));
     }
 
@@ -233,7 +242,8 @@ final class VerifyStatementCommand {
         }
         List<VerifierKey> keys;
         try {
-            keys = ConformanceKeyParser.parse(new String(read(file, ConformanceStatementVerifier.MAX_BYTES), StandardCharsets.UTF_8));
+            keys = ConformanceKeyParser.parse(
+                    new String(read(file, ConformanceStatementVerifier.MAX_BYTES), StandardCharsets.UTF_8));
         } catch (MalformedTextException e) {
             throw new CannotVerifyException("statement.keys.line", file, e.line());
         }

@@ -96,10 +96,12 @@ public final class WitnessKey extends NotePublicKey {
         if (lines.isEmpty()) {
             return new CosignatureStatus.Absent();
         }
-        List<Instant> times =
-                lines.stream().flatMap(line -> verifiedTime(checkpoint, line).stream()).toList();
+        List<Instant> times = lines.stream()
+                .flatMap(line -> verifiedTime(checkpoint, line).stream())
+                .toList();
         return times.size() == lines.size()
-                ? new CosignatureStatus.Cosigned(times.stream().min(Instant::compareTo).orElseThrow())
+                ? new CosignatureStatus.Cosigned(
+                        times.stream().min(Instant::compareTo).orElseThrow())
                 : new CosignatureStatus.Forged();
     }
 

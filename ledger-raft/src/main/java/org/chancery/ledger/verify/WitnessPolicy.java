@@ -72,7 +72,8 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
             return switch (this) {
                 case None() -> Stream.of();
                 case One(Witness witness) -> Stream.of(witness.label());
-                case Threshold(int needed, List<Quorum> members) -> members.stream().flatMap(Quorum::labels);
+                case Threshold(int needed, List<Quorum> members) ->
+                    members.stream().flatMap(Quorum::labels);
             };
         }
     }

@@ -92,7 +92,9 @@ final class WitnessPolicyParser {
         List<WitnessPolicy.Quorum> members = new ArrayList<>();
         for (String member : tokens.subList(2, tokens.size())) {
             // Each name may be in one group only, so that no witness counts twice.
-            require(!member.equals("none") && named.containsKey(member) && grouped.add(member), FormatError.BAD_POLICY_NAME);
+            require(
+                    !member.equals("none") && named.containsKey(member) && grouped.add(member),
+                    FormatError.BAD_POLICY_NAME);
             members.add(named.get(member));
         }
         OptionalLong needed = switch (tokens.get(1)) {

@@ -61,7 +61,8 @@ record AddCheckpointRequest(long oldSize, List<Hash> proof, SignedNote note, Che
         List<Hash> proof = new ArrayList<>();
         for (int i = 1; i < lines.size(); i++) {
             int line = i + 1;
-            proof.add(CanonicalParser.hash(lines.get(i)).orElseThrow(() -> new MalformedTextException(line, FormatError.BAD_HASH)));
+            proof.add(CanonicalParser.hash(lines.get(i))
+                    .orElseThrow(() -> new MalformedTextException(line, FormatError.BAD_HASH)));
         }
         return of(oldSize.getAsLong(), proof, SignedNote.parse(text.substring(end + 2)));
     }

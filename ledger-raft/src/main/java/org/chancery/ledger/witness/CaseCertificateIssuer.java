@@ -67,7 +67,8 @@ final class CaseCertificateIssuer {
     }
 
     private CaseCertificateNote issue(CaseStatement statement) throws IOException, MalformedTextException {
-        Optional<CaseCertificateNote> stored = find(statement.caseName()).filter(one -> one.hasSameFacts(statement.json()));
+        Optional<CaseCertificateNote> stored =
+                find(statement.caseName()).filter(one -> one.hasSameFacts(statement.json()));
         if (stored.isPresent()) {
             return stored.get();
         }
@@ -87,7 +88,9 @@ final class CaseCertificateIssuer {
 
     /** Lists the case hashes in this bucket that the other store lacks. */
     List<String> missingFrom(int bucket, CaseCertificateStore others) {
-        return store.listHashes(bucket).stream().filter(hash -> !others.contains(hash)).toList();
+        return store.listHashes(bucket).stream()
+                .filter(hash -> !others.contains(hash))
+                .toList();
     }
 
     /** As {@link #find}, by the hash of the case's name. */

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.CertificationStatus;
+import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.verify.CaseCertificateNote;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.CertificationPolicy;
+import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +47,8 @@ final class CertificationPolicyFile {
      * @param localKeys the local witnesses' conformance keys
      * @param complete whether all local witnesses are available; otherwise no initial policy is written
      */
-    static synchronized CertificationPolicyFile open(Path file, String origin, List<VerifierKey> localKeys, boolean complete) {
+    static synchronized CertificationPolicyFile open(
+            Path file, String origin, List<VerifierKey> localKeys, boolean complete) {
         if (!Files.exists(file) && !localKeys.isEmpty() && complete) {
             write(file, origin, localKeys);
         }
@@ -78,8 +79,8 @@ final class CertificationPolicyFile {
     }
 
     private LoadResult unusable(String reason) {
-        Optional<String> error = Optional.of(
-                file.getFileName() + " cannot be used, so no case is certified: " + reason + ". Fix it; it is reloaded automatically");
+        Optional<String> error = Optional.of(file.getFileName() + " cannot be used, so no case is certified: " + reason
+                + ". Fix it; it is reloaded automatically");
         if (!lastLoggedError.getAndSet(error).equals(error)) {
             LOG.error("{} cannot be used, so no case is certified: {}", file, reason);
         }
@@ -87,7 +88,8 @@ final class CertificationPolicyFile {
     }
 
     static String text(CertificationPolicy policy) {
-        return "# Whose certificates seal a case, and how many of them: see docs/how-to/run-a-witness.md.\n" + policy.text();
+        return "# Whose certificates seal a case, and how many of them: see docs/how-to/run-a-witness.md.\n"
+                + policy.text();
     }
 
     private static void write(Path file, String origin, List<VerifierKey> localKeys) {
@@ -95,7 +97,8 @@ final class CertificationPolicyFile {
         localKeys.forEach(key -> witnessKeys.put("witness-" + (witnessKeys.size() + 1), key));
         String text = text(new CertificationPolicy(origin, witnessKeys, witnessKeys.size()));
         try {
-            new FileSystemDiskIo(file.getParent()).writeAtomically(file, List.of(text.getBytes(StandardCharsets.UTF_8)));
+            new FileSystemDiskIo(file.getParent())
+                    .writeAtomically(file, List.of(text.getBytes(StandardCharsets.UTF_8)));
         } catch (IOException e) {
             throw new LedgerException.Unavailable("Cannot write " + file, e);
         }
@@ -113,9 +116,10 @@ final class CertificationPolicyFile {
             Map<String, String> reasons) {
         LoadResult now = load();
         return now.policy()
-                .map(known ->
-                        known.evaluate(caseName, lastLeaf, certificates, rejected).withReasons(byLocalName(known, reasons)))
-                .orElseGet(() -> now.error().map(CertificationStatus::invalidPolicy).orElseGet(CertificationStatus::noPolicy));
+                .map(known -> known.evaluate(caseName, lastLeaf, certificates, rejected)
+                        .withReasons(byLocalName(known, reasons)))
+                .orElseGet(() ->
+                        now.error().map(CertificationStatus::invalidPolicy).orElseGet(CertificationStatus::noPolicy));
     }
 
     /** Maps key names to the shorter local names in the policy. */
@@ -129,7 +133,10 @@ final class CertificationPolicyFile {
 
     /** Exports the certificates that count. Retracted ones are omitted, since a third party would accept them. */
     Optional<String> certificateFile(
-            String caseName, long lastLeaf, List<CaseCertificateNote> certificates, List<CaseCertificateNote> rejected) {
+            String caseName,
+            long lastLeaf,
+            List<CaseCertificateNote> certificates,
+            List<CaseCertificateNote> rejected) {
         return load().policy()
                 .map(known -> known.countedCertificates(caseName, lastLeaf, certificates, rejected))
                 .filter(counted -> !counted.isEmpty())

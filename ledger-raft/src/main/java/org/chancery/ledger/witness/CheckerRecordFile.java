@@ -12,8 +12,8 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
-import org.chancery.ledger.Hash;
 import org.chancery.ledger.CheckerStateStore;
+import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.DiskIo;
 import org.slf4j.Logger;
@@ -108,10 +108,13 @@ final class CheckerRecordFile implements Closeable {
     }
 
     private void addToIndex(byte[] key, byte[] payload) {
-        CheckerRecordIndex.Location location = new CheckerRecordIndex.Location(length, payload.length, CheckerRecordIndex.checksum(payload));
+        CheckerRecordIndex.Location location =
+                new CheckerRecordIndex.Location(length, payload.length, CheckerRecordIndex.checksum(payload));
         liveBytes += HEADER_BYTES
                 + payload.length
-                - index.put(key, location).map(old -> HEADER_BYTES + old.length()).orElse(0);
+                - index.put(key, location)
+                        .map(old -> HEADER_BYTES + old.length())
+                        .orElse(0);
         length += HEADER_BYTES + payload.length;
     }
 
@@ -194,7 +197,8 @@ final class CheckerRecordFile implements Closeable {
 
     /** Copies the live records to an empty file. */
     synchronized void copyTo(CheckerRecordFile target) throws IOException {
-        try (DataInputStream data = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES))) {
+        try (DataInputStream data =
+                new DataInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES))) {
             for (long offset = 0; offset < length; ) {
                 int size = data.readInt();
                 if (size < 0 || size > length - offset - HEADER_BYTES) {

@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.ledger.Hash;
 import org.chancery.ledger.ConformanceFinding;
+import org.chancery.ledger.Hash;
 import org.chancery.ledger.log.DiskIo;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.FindingListCodec;
@@ -54,7 +54,11 @@ final class CheckerSnapshotStore {
      * @param findings their findings
      * @param checkerState the state that the checker returned
      */
-    record Snapshot(MerkleFrontier frontier, List<ConformanceFinding> findings, byte[] checkerState, CheckerRecordFile.Extent records) {}
+    record Snapshot(
+            MerkleFrontier frontier,
+            List<ConformanceFinding> findings,
+            byte[] checkerState,
+            CheckerRecordFile.Extent records) {}
 
     CheckerSnapshotStore(Path directory, DiskIo disk, FileSigningKey key, String origin) {
         this.directory = directory;
@@ -107,7 +111,8 @@ final class CheckerSnapshotStore {
         for (int count = in.readInt(); count > 0; count--) {
             nodes.add(new Hash(in.readNBytes(Hash.LENGTH)));
         }
-        List<ConformanceFinding> findings = FindingListCodec.parse(new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8));
+        List<ConformanceFinding> findings =
+                FindingListCodec.parse(new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8));
         byte[] checkerState = in.readNBytes(in.readInt());
         CheckerRecordFile.Extent records =
                 new CheckerRecordFile.Extent(in.readUTF(), in.readLong(), new Hash(in.readNBytes(Hash.LENGTH)));
@@ -146,7 +151,8 @@ final class CheckerSnapshotStore {
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 String name = file.getFileName().toString();
-                if (name.startsWith(RECORDS_PREFIX) && !name.equals(snapshot.records().file())) {
+                if (name.startsWith(RECORDS_PREFIX)
+                        && !name.equals(snapshot.records().file())) {
                     Files.deleteIfExists(file);
                 }
             }

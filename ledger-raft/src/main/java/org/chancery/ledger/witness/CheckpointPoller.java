@@ -5,8 +5,8 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.CheckpointText;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
@@ -57,7 +57,8 @@ final class CheckpointPoller {
                 return new Result.Rejected(unsigned.get());
             }
             Optional<SignedNote> cosigned = witness.latestCheckpoint(served.origin());
-            TreeHead last = cosigned.isPresent() ? CheckpointText.of(cosigned.get()).head() : CheckpointValidator.EMPTY_HEAD;
+            TreeHead last =
+                    cosigned.isPresent() ? CheckpointText.of(cosigned.get()).head() : CheckpointValidator.EMPTY_HEAD;
             if (cosigned.isPresent() && last.equals(served.head())) {
                 return new Result.Unchanged(served.origin(), last.size());
             }

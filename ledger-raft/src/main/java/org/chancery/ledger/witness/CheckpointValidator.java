@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.verify.MerkleProofVerifier;
 import org.chancery.ledger.verify.MerkleHasher;
+import org.chancery.ledger.verify.MerkleProofVerifier;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 

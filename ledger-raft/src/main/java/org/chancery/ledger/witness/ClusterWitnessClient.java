@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
-import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.verify.CanonicalParser;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.WitnessKey;
@@ -40,19 +40,22 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
     private static String handle(Witness witness, byte[] body) {
         try {
             return switch (witness.addCheckpoint(AddCheckpointRequest.parse(body))) {
-                case AddCheckpointResponse.Cosigned cosigned -> "200\n" + cosigned.signature().line();
+                case AddCheckpointResponse.Cosigned cosigned ->
+                    "200\n" + cosigned.signature().line();
                 case AddCheckpointResponse.Conflict conflict -> "409\n" + conflict.size();
                 case AddCheckpointResponse.Rejected rejected ->
                     rejected.reason().status() + "\n" + rejected.reason().text();
             };
         } catch (MalformedTextException e) {
-            return AddCheckpointResponse.Reason.MALFORMED.status() + "\n" + AddCheckpointResponse.Reason.MALFORMED.text();
+            return AddCheckpointResponse.Reason.MALFORMED.status() + "\n"
+                    + AddCheckpointResponse.Reason.MALFORMED.text();
         }
     }
 
     @Override
     public AddCheckpointResponse addCheckpoint(AddCheckpointRequest request) {
-        String response = new String(messaging.request(member, TOPIC, request.render(), TIMEOUT), StandardCharsets.UTF_8);
+        String response =
+                new String(messaging.request(member, TOPIC, request.render(), TIMEOUT), StandardCharsets.UTF_8);
         int end = response.indexOf('\n');
         String status = response.substring(0, Math.max(0, end));
         String body = response.substring(end + 1);

@@ -10,11 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.WitnessStatus;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.CertificationPolicy;
+import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
 import org.slf4j.Logger;
@@ -45,13 +45,16 @@ public final class ClusterWitnessSetup {
         try {
             nodes.forEach((number, data) -> created.add(LocalWitnessSetup.open(data, number, log, clock)));
             Map<String, VerifierKey> conformanceKeys = new LinkedHashMap<>();
-            created.forEach(one -> conformanceKeys.put("witness-" + (conformanceKeys.size() + 1), one.conformanceKey()));
-            String witnessPolicy =
-                    LocalWitnessSetup.policyText(log, created.stream().map(Witness::key).toList(), String.valueOf(majority));
-            String certificationPolicy = CertificationPolicyFile.text(new CertificationPolicy(log.name(), conformanceKeys, majority));
+            created.forEach(
+                    one -> conformanceKeys.put("witness-" + (conformanceKeys.size() + 1), one.conformanceKey()));
+            String witnessPolicy = LocalWitnessSetup.policyText(
+                    log, created.stream().map(Witness::key).toList(), String.valueOf(majority));
+            String certificationPolicy =
+                    CertificationPolicyFile.text(new CertificationPolicy(log.name(), conformanceKeys, majority));
             nodes.values().forEach(data -> {
                 LocalWitnessSetup.writeAtomically(data.resolve(LocalWitnessSetup.WITNESS_POLICY), witnessPolicy);
-                LocalWitnessSetup.writeAtomically(data.resolve(LocalWitnessSetup.CERTIFICATION_POLICY), certificationPolicy);
+                LocalWitnessSetup.writeAtomically(
+                        data.resolve(LocalWitnessSetup.CERTIFICATION_POLICY), certificationPolicy);
             });
         } finally {
             created.forEach(Witness::close);
@@ -59,7 +62,8 @@ public final class ClusterWitnessSetup {
     }
 
     /** Starts one node's witness. If it cannot be opened, it is skipped and reported. */
-    public static WitnessRegistry start(Path data, int number, VerifierKey log, Clock clock, ClusterMessaging messaging) {
+    public static WitnessRegistry start(
+            Path data, int number, VerifierKey log, Clock clock, ClusterMessaging messaging) {
         List<WitnessClient> open = new ArrayList<>();
         List<WitnessStatus> unavailable = new ArrayList<>();
         try {
@@ -74,7 +78,8 @@ public final class ClusterWitnessSetup {
     }
 
     /** Returns the other cluster nodes' witnesses that the policy lists. */
-    private static List<WitnessClient> peerWitnesses(Path policy, VerifierKey log, int own, ClusterMessaging messaging) {
+    private static List<WitnessClient> peerWitnesses(
+            Path policy, VerifierKey log, int own, ClusterMessaging messaging) {
         List<WitnessClient> links = new ArrayList<>();
         try {
             for (WitnessPolicy.Witness witness :

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.chancery.ledger.CaseStatement;
-import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.CheckerStateStore;
+import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.ConformanceNote;
 import org.chancery.ledger.verify.SignedNote;
@@ -173,7 +173,8 @@ public final class ConformanceAttestor implements AutoCloseable {
             return false;
         }
         if (!current.head().equals(cosigned)) {
-            throw resetWithBackoff("The entries of " + origin + " as they were read did not lead to the root that was cosigned");
+            throw resetWithBackoff(
+                    "The entries of " + origin + " as they were read did not lead to the root that was cosigned");
         }
         return true;
     }
@@ -184,8 +185,8 @@ public final class ConformanceAttestor implements AutoCloseable {
             action.run();
         } catch (CheckerStateStore.StateMismatchException e) {
             discardSnapshot(e);
-            throw resetWithBackoff("The saved checker state of " + origin + " does not match the log: "
-                    + e.getMessage());
+            throw resetWithBackoff(
+                    "The saved checker state of " + origin + " does not match the log: " + e.getMessage());
         }
     }
 
@@ -219,7 +220,10 @@ public final class ConformanceAttestor implements AutoCloseable {
         try {
             current.save();
         } catch (IOException | LedgerException e) {
-            LOG.warn("Could not save the checker state of {}; recent entries will be checked again after a restart", witness, e);
+            LOG.warn(
+                    "Could not save the checker state of {}; recent entries will be checked again after a restart",
+                    witness,
+                    e);
         }
     }
 

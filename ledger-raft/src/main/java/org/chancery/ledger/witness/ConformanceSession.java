@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.CheckerStateStore;
+import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.MerkleFrontier;
 import org.chancery.ledger.verify.MerkleProofVerifier;
 import org.slf4j.Logger;
@@ -44,11 +44,13 @@ final class ConformanceSession implements Closeable {
 
     /** Starts at the first entry. */
     static ConformanceSession start(ConformanceChecker checker, CheckerSnapshotStore snapshots) {
-        return new ConformanceSession(checker, new MerkleFrontier(), List.of(), snapshots, createStateStore(checker, snapshots));
+        return new ConformanceSession(
+                checker, new MerkleFrontier(), List.of(), snapshots, createStateStore(checker, snapshots));
     }
 
     /** Creates a state store if possible; checking also works without one. */
-    private static Optional<FileCheckerStateStore> createStateStore(ConformanceChecker checker, CheckerSnapshotStore snapshots) {
+    private static Optional<FileCheckerStateStore> createStateStore(
+            ConformanceChecker checker, CheckerSnapshotStore snapshots) {
         if (checker.rulesVersion().isEmpty()) {
             return Optional.empty();
         }
@@ -66,9 +68,11 @@ final class ConformanceSession implements Closeable {
      *
      * @throws LedgerException.Unavailable if the log is temporarily unavailable
      */
-    static Optional<ConformanceSession> resume(Supplier<ConformanceChecker> checkers, CheckerSnapshotStore snapshots, TreeHead cosigned, LogView log) {
+    static Optional<ConformanceSession> resume(
+            Supplier<ConformanceChecker> checkers, CheckerSnapshotStore snapshots, TreeHead cosigned, LogView log) {
         ConformanceChecker checker = checkers.get();
-        Optional<CheckerSnapshotStore.Snapshot> snapshot = checker.rulesVersion().flatMap(snapshots::load);
+        Optional<CheckerSnapshotStore.Snapshot> snapshot =
+                checker.rulesVersion().flatMap(snapshots::load);
         if (snapshot.isEmpty()) {
             return Optional.empty();
         }
@@ -82,7 +86,8 @@ final class ConformanceSession implements Closeable {
             records = Optional.of(snapshots.openRecords(snapshot.get().records()));
             FileCheckerStateStore stateStore = new FileCheckerStateStore(snapshots, records.get());
             stateStore.setLog(log);
-            ConformanceSession session = new ConformanceSession(checker, snapshot.get().frontier(), snapshot.get().findings(), snapshots, Optional.of(stateStore));
+            ConformanceSession session = new ConformanceSession(
+                    checker, snapshot.get().frontier(), snapshot.get().findings(), snapshots, Optional.of(stateStore));
             checker.restoreState(snapshot.get().checkerState());
             LOG.info("{} of {} entries are already checked", savedHead.size(), cosigned.size());
             return Optional.of(session);
@@ -156,7 +161,8 @@ final class ConformanceSession implements Closeable {
         if (stateStore.isPresent()) {
             byte[] checkerState = checker.saveState();
             snapshots.save(
-                    new CheckerSnapshotStore.Snapshot(frontier, findings, checkerState, stateStore.get().sync()),
+                    new CheckerSnapshotStore.Snapshot(
+                            frontier, findings, checkerState, stateStore.get().sync()),
                     checker.rulesVersion().orElseThrow());
         }
     }

@@ -51,7 +51,9 @@ final class ConformanceStatementStore {
                         genuine.findings().orElseThrow(),
                         genuine.note().note().render()));
             }
-            LOG.warn("{} is not a valid statement of this witness; ignoring it, a new one will be issued", statementFile);
+            LOG.warn(
+                    "{} is not a valid statement of this witness; ignoring it, a new one will be issued",
+                    statementFile);
         } catch (IOException e) {
             LOG.warn("{} cannot be read; a new statement will be issued: {}", statementFile, e.toString());
         }

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,7 +76,9 @@ final class ConformanceWorker implements AutoCloseable {
     }
 
     List<ConformanceStatement> latestStatements() {
-        return attestors.stream().flatMap(attestor -> attestor.latestStatement().stream()).toList();
+        return attestors.stream()
+                .flatMap(attestor -> attestor.latestStatement().stream())
+                .toList();
     }
 
     /** Returns the attestors' certificates for a case. */
@@ -100,22 +102,25 @@ final class ConformanceWorker implements AutoCloseable {
     }
 
     private Optional<ConformanceAttestor> findAttestor(String witness) {
-        return attestors.stream().filter(attestor -> attestor.witness().equals(witness)).findFirst();
+        return attestors.stream()
+                .filter(attestor -> attestor.witness().equals(witness))
+                .findFirst();
     }
 
     private Optional<CheckerFailure> detectStall(ConformanceAttestor attestor) {
         return progress.filter(task -> task.remaining().contains(attestor))
                 .filter(task -> System.nanoTime() - task.since() > stallThreshold.toNanos())
                 .map(task -> new CheckerFailure(
-                        "it has been checking new entries for more than " + stallThreshold.toSeconds() + " seconds", false));
+                        "it has been checking new entries for more than " + stallThreshold.toSeconds() + " seconds",
+                        false));
     }
 
     private void run() {
         try {
             for (Optional<Task> task = awaitTask(); task.isPresent(); task = awaitTask()) {
                 for (ConformanceAttestor attestor : attestors) {
-                    progress = Optional.of(
-                            new Progress(attestors.subList(attestors.indexOf(attestor), attestors.size()), System.nanoTime()));
+                    progress = Optional.of(new Progress(
+                            attestors.subList(attestors.indexOf(attestor), attestors.size()), System.nanoTime()));
                     attest(attestor, task.get());
                 }
                 progress = Optional.empty();
@@ -159,7 +164,8 @@ final class ConformanceWorker implements AutoCloseable {
     }
 
     /** @param permanent whether a retry would fail in the same way */
-    private void recordFailure(ConformanceAttestor attestor, Task task, String reason, boolean permanent, RuntimeException failure) {
+    private void recordFailure(
+            ConformanceAttestor attestor, Task task, String reason, boolean permanent, RuntimeException failure) {
         CheckerFailure checkerFailure = new CheckerFailure(reason, permanent);
         boolean repeated = checkerFailure.equals(failures.put(attestor, checkerFailure));
         if (!permanent) {

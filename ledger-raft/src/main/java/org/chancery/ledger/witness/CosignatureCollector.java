@@ -16,13 +16,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.chancery.ledger.CertificationStatus;
+import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.ConformanceChecker;
-import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.ConformanceStatement;
-import org.chancery.ledger.CertificationStatus;
-import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.WitnessService;
+import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
@@ -103,7 +103,8 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
             Function<List<VerifierKey>, CertificationPolicyFile> policyFactory,
             Optional<RemoteConformancePoller> remotePoller,
             Duration interval) {
-        CosignatureCollector collector = new CosignatureCollector(origin, clients, unavailable, policyFactory, remotePoller, interval);
+        CosignatureCollector collector =
+                new CosignatureCollector(origin, clients, unavailable, policyFactory, remotePoller, interval);
         if (!clients.isEmpty()) {
             collector.thread.start();
         }
@@ -178,7 +179,8 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
     public List<WitnessStatus> status() {
         Optional<ConformanceWorker> checkers = worker();
         Stream<WitnessStatus> queried = clientStates.stream()
-                .map(one -> one.status(origin, checkerFailure(checkers, one.client().key().name())));
+                .map(one -> one.status(
+                        origin, checkerFailure(checkers, one.client().key().name())));
         return Stream.concat(queried, unavailable.stream()).toList();
     }
 
@@ -287,10 +289,14 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
                 .flatMap(one -> one.client().local().stream())
                 .map(witness -> witness.createAttestor(origin, checkers))
                 .toList();
-        remotePoller.ifPresent(queried -> attestors.forEach(attestor -> attestor.certificates().setListener(queried::onLocalCertificate)));
-        remotePoller.ifPresent(
-                queried -> attestors.stream().findFirst().map(ConformanceAttestor::certificates).ifPresent(queried::backfillFrom));
-        policyFile = Optional.of(policyFactory.apply(attestors.stream().map(ConformanceAttestor::verifierKey).toList()));
+        remotePoller.ifPresent(queried ->
+                attestors.forEach(attestor -> attestor.certificates().setListener(queried::onLocalCertificate)));
+        remotePoller.ifPresent(queried -> attestors.stream()
+                .findFirst()
+                .map(ConformanceAttestor::certificates)
+                .ifPresent(queried::backfillFrom));
+        policyFile = Optional.of(policyFactory.apply(
+                attestors.stream().map(ConformanceAttestor::verifierKey).toList()));
         ConformanceWorker started = new ConformanceWorker(attestors);
         worker = Optional.of(started);
         cosigned.ifPresent(checkpoint -> started.submit(checkpoint.head(), source.orElseThrow()));
@@ -308,17 +314,27 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
     public CertificationStatus certificationStatus(String caseName, long lastLeaf) {
         Map<String, String> reasons =
                 remotePoller.map(queried -> queried.reasons(caseName)).orElse(Map.of());
-        return policyFile().map(known -> known.evaluate(caseName, lastLeaf, storedCertificates(caseName, lastLeaf), rejectedCertificates(caseName), reasons))
+        return policyFile()
+                .map(known -> known.evaluate(
+                        caseName,
+                        lastLeaf,
+                        storedCertificates(caseName, lastLeaf),
+                        rejectedCertificates(caseName),
+                        reasons))
                 .orElseGet(CertificationStatus::noPolicy);
     }
 
     @Override
     public Optional<String> certificates(String caseName, long lastLeaf) {
-        return policyFile().flatMap(known -> known.certificateFile(caseName, lastLeaf, storedCertificates(caseName, lastLeaf), rejectedCertificates(caseName)));
+        return policyFile()
+                .flatMap(known -> known.certificateFile(
+                        caseName, lastLeaf, storedCertificates(caseName, lastLeaf), rejectedCertificates(caseName)));
     }
 
     private List<CaseCertificateNote> rejectedCertificates(String caseName) {
-        return remotePoller.map(checkers -> checkers.rejectedCertificates(caseName)).orElse(List.of());
+        return remotePoller
+                .map(checkers -> checkers.rejectedCertificates(caseName))
+                .orElse(List.of());
     }
 
     private List<CaseCertificateNote> storedCertificates(String caseName, long lastLeaf) {

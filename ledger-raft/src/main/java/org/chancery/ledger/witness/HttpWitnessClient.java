@@ -24,7 +24,8 @@ record HttpWitnessClient(BoundedHttpClient http, URI prefix, WitnessKey key) imp
     @Override
     public AddCheckpointResponse addCheckpoint(AddCheckpointRequest request) {
         try {
-            BoundedHttpClient.Response reply = http.post(URI.create(url("/add-checkpoint")), request.render(), MAX_RESPONSE_BYTES);
+            BoundedHttpClient.Response reply =
+                    http.post(URI.create(url("/add-checkpoint")), request.render(), MAX_RESPONSE_BYTES);
             String body = new String(reply.body(), StandardCharsets.UTF_8);
             return switch (reply.status()) {
                 case OK -> new AddCheckpointResponse.Cosigned(extractSignature(request, key, body));
@@ -65,7 +66,8 @@ record HttpWitnessClient(BoundedHttpClient http, URI prefix, WitnessKey key) imp
                     .orElseThrow(() -> new LedgerException.Unavailable(
                             key.name() + " did not cosign: its response has no signature by " + key.text(), null));
         } catch (MalformedTextException e) {
-            throw new LedgerException.Unavailable(key.name() + " did not cosign: its response is not a signature line", e);
+            throw new LedgerException.Unavailable(
+                    key.name() + " did not cosign: its response is not a signature line", e);
         }
     }
 

@@ -69,7 +69,11 @@ public final class LocalWitnessSetup {
 
     /** Creates a registry of these witnesses and the external ones in the node's policy. */
     static WitnessRegistry createRegistry(
-            Path data, VerifierKey log, List<WitnessClient> clients, List<WitnessStatus> unavailable, Duration interval) {
+            Path data,
+            VerifierKey log,
+            List<WitnessClient> clients,
+            List<WitnessStatus> unavailable,
+            Duration interval) {
         boolean all = unavailable.isEmpty();
         clients.addAll(externalWitnesses(data.resolve(WITNESS_POLICY), unavailable));
         return new WitnessRegistry(data, log, clients, unavailable, all, interval);
@@ -106,8 +110,7 @@ public final class LocalWitnessSetup {
         LOG.error("{} cannot be read, so external witnesses are not contacted: {}", policy, cause);
         return unavailable(
                 WITNESS_POLICY,
-                "The file cannot be read, so external witnesses are not contacted: " + cause
-                        + ". Fix it and restart");
+                "The file cannot be read, so external witnesses are not contacted: " + cause + ". Fix it and restart");
     }
 
     static WitnessStatus unavailable(String name, LedgerException cause) {
@@ -123,7 +126,9 @@ public final class LocalWitnessSetup {
     /** Writes a policy that requires all witnesses, unless the operator already has one. */
     private static void writePolicy(Path file, VerifierKey log, List<WitnessClient> witnesses) {
         if (!Files.exists(file)) {
-            writeAtomically(file, policyText(log, witnesses.stream().map(WitnessClient::key).toList(), "all"));
+            writeAtomically(
+                    file,
+                    policyText(log, witnesses.stream().map(WitnessClient::key).toList(), "all"));
         }
     }
 
@@ -147,7 +152,8 @@ public final class LocalWitnessSetup {
     static void writeAtomically(Path file, String text) {
         try {
             // atomically, because an existing file is treated as the operator's and never rewritten
-            new FileSystemDiskIo(file.getParent()).writeAtomically(file, List.of(text.getBytes(StandardCharsets.UTF_8)));
+            new FileSystemDiskIo(file.getParent())
+                    .writeAtomically(file, List.of(text.getBytes(StandardCharsets.UTF_8)));
         } catch (IOException e) {
             throw new LedgerException.Unavailable("Cannot write " + file, e);
         }

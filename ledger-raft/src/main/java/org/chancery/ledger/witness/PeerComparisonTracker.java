@@ -22,7 +22,11 @@ final class PeerComparisonTracker {
      * @param lastCompared time of the last comparison; empty if none since this witness started
      * @param failingSince start of the current run of failures; empty if the last attempt succeeded
      */
-    record Status(URI peer, SplitViewDetector.Result result, Optional<Instant> lastCompared, Optional<Instant> failingSince) {}
+    record Status(
+            URI peer,
+            SplitViewDetector.Result result,
+            Optional<Instant> lastCompared,
+            Optional<Instant> failingSince) {}
 
     /** Registers peers that have not been compared yet. */
     synchronized void register(List<URI> newPeers, Instant at) {

@@ -20,9 +20,11 @@ record PublishedLog(TreeHead head, LogView log) {
                 ? stated.equals(head)
                 : stated.size() == 0
                         ? stated.equals(CheckpointValidator.EMPTY_HEAD)
-                        : MerkleProofVerifier.verifyConsistency(stated, head, log.consistencyProof(stated.size(), head.size()));
+                        : MerkleProofVerifier.verifyConsistency(
+                                stated, head, log.consistencyProof(stated.size(), head.size()));
         if (!same) {
-            throw new RemoteWitnessException("it refers to another history of this log: compare its checkpoint with this log's");
+            throw new RemoteWitnessException(
+                    "it refers to another history of this log: compare its checkpoint with this log's");
         }
     }
 }

@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.CertificationStatus;
+import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.VerifierKey;
 import org.slf4j.Logger;
@@ -74,7 +74,12 @@ final class RemoteCertificateCache {
      * @param dueRound the first round in which to request it
      */
     private record PendingFetch(
-            String caseName, long last, Optional<RemoteCertificateFetcher.CaseRange> localRange, boolean viewed, int attempts, long dueRound) {
+            String caseName,
+            long last,
+            Optional<RemoteCertificateFetcher.CaseRange> localRange,
+            boolean viewed,
+            int attempts,
+            long dueRound) {
 
         /** Lower is sooner. */
         int priority() {
@@ -117,7 +122,9 @@ final class RemoteCertificateCache {
         if (local.isEmpty() || pending.size() > REQUESTS_PER_ROUND) {
             return; // already queued cases come first
         }
-        for (int left = BUCKETS_PER_ROUND; left > 0 && backlog.isEmpty() && looked < CaseCertificateStore.BUCKETS; left--) {
+        for (int left = BUCKETS_PER_ROUND;
+                left > 0 && backlog.isEmpty() && looked < CaseCertificateStore.BUCKETS;
+                left--) {
             backlog.addAll(local.get().missingFrom(looked++, accepted));
         }
         for (int left = REQUESTS_PER_ROUND; left > 0 && !backlog.isEmpty(); left--) {
@@ -136,7 +143,8 @@ final class RemoteCertificateCache {
         }
     }
 
-    private void enqueue(String caseName, long last, Optional<RemoteCertificateFetcher.CaseRange> local, boolean looked) {
+    private void enqueue(
+            String caseName, long last, Optional<RemoteCertificateFetcher.CaseRange> local, boolean looked) {
         pending.put(caseName, new PendingFetch(caseName, last, local, looked, 0, 0));
     }
 
@@ -162,7 +170,8 @@ final class RemoteCertificateCache {
      * @param statement its latest conformance statement
      * @throws RemoteWitnessException if it is unreachable or rate-limited; the rest is requested in the next round
      */
-    void poll(List<VerifierKey> keys, ConformanceStatement statement, PublishedLog published) throws RemoteWitnessException {
+    void poll(List<VerifierKey> keys, ConformanceStatement statement, PublishedLog published)
+            throws RemoteWitnessException {
         backfill();
         long deadline = System.nanoTime() + ROUND_TIMEOUT.toNanos();
         int requests = 0;
@@ -223,10 +232,15 @@ final class RemoteCertificateCache {
     }
 
     private void fetch(
-            PendingFetch one, Optional<CaseCertificateNote> known, List<VerifierKey> keys, ConformanceStatement statement, PublishedLog published)
+            PendingFetch one,
+            Optional<CaseCertificateNote> known,
+            List<VerifierKey> keys,
+            ConformanceStatement statement,
+            PublishedLog published)
             throws IOException {
         try {
-            Optional<CaseCertificateNote> response = fetcher.fetch(one.caseName, one.last, keys, known, one.localRange, statement, published);
+            Optional<CaseCertificateNote> response =
+                    fetcher.fetch(one.caseName, one.last, keys, known, one.localRange, statement, published);
             if (response.isPresent() && !text(response).equals(text(known))) {
                 store(response.get());
             }
@@ -248,7 +262,8 @@ final class RemoteCertificateCache {
         try {
             accepted.save(certificate);
         } catch (IOException e) {
-            throw new RemoteWitnessException("its certificate cannot be stored locally in " + accepted + ": " + e.getMessage());
+            throw new RemoteWitnessException(
+                    "its certificate cannot be stored locally in " + accepted + ": " + e.getMessage());
         }
     }
 
@@ -260,7 +275,11 @@ final class RemoteCertificateCache {
         try {
             rejected.save(certificate);
         } catch (IOException e) {
-            LOG.error("Cannot store the certificate of {} for case {}", witness.key().name(), certificate.caseName(), e);
+            LOG.error(
+                    "Cannot store the certificate of {} for case {}",
+                    witness.key().name(),
+                    certificate.caseName(),
+                    e);
             accepted.delete(certificate.caseName());
         }
     }
@@ -269,11 +288,13 @@ final class RemoteCertificateCache {
         return certificate.map(one -> one.note().render());
     }
 
-    private synchronized void complete(PendingFetch one, Optional<CaseCertificateNote> response, Optional<String> rejection) {
+    private synchronized void complete(
+            PendingFetch one, Optional<CaseCertificateNote> response, Optional<String> rejection) {
         rejectionReasons.remove(one.caseName);
         rejection.ifPresent(reason -> rejectionReasons.put(one.caseName, reason));
         boolean settled = response.filter(certificate -> certificate.head().size() > one.last)
-                .filter(certificate -> certificate.verdict() != CertificationStatus.Verdict.NOT_JUDGED) // the model may become available later
+                .filter(certificate -> certificate.verdict()
+                        != CertificationStatus.Verdict.NOT_JUDGED) // the model may become available later
                 .isPresent();
         boolean same = one.equals(pending.get(one.caseName)); // the request may have been replaced meanwhile
         if (same) {

@@ -74,7 +74,11 @@ final class RemoteCertificateFetcher {
     }
 
     private static void validate(
-            CaseCertificateNote certificate, long last, Optional<CaseRange> localRange, ConformanceStatement statement, PublishedLog published)
+            CaseCertificateNote certificate,
+            long last,
+            Optional<CaseRange> localRange,
+            ConformanceStatement statement,
+            PublishedLog published)
             throws RemoteWitnessException {
         published.requirePrefix(certificate.head());
         requireEntries(certificate, published.log());
@@ -111,7 +115,8 @@ final class RemoteCertificateFetcher {
         throw new RemoteWitnessException("its response is not a certificate");
     }
 
-    private static void requireSignedBy(List<VerifierKey> keys, CaseCertificateNote certificate) throws RemoteWitnessException {
+    private static void requireSignedBy(List<VerifierKey> keys, CaseCertificateNote certificate)
+            throws RemoteWitnessException {
         if (keys.stream().noneMatch(certificate::isSignedBy)) {
             boolean claimed = certificate.note().signatures().stream()
                     .anyMatch(line -> keys.stream().anyMatch(key -> key.matches(line)));
@@ -144,7 +149,9 @@ final class RemoteCertificateFetcher {
      * signed first. An unchecked finding names only an entry, so it counts against this case only if the entry concerns
      * no other.
      */
-    private static void requireMatchesStatement(CaseCertificateNote certificate, ConformanceStatement statement, LogView log) throws RemoteWitnessException {
+    private static void requireMatchesStatement(
+            CaseCertificateNote certificate, ConformanceStatement statement, LogView log)
+            throws RemoteWitnessException {
         if (!certificate.verdict().allowsCertification()) {
             return;
         }
@@ -157,12 +164,14 @@ final class RemoteCertificateFetcher {
                     && one.leaf() <= certificate.last()
                     && certified.merge(one.leaf(), -1L, Long::sum) < 0;
             if (omitted) {
-                throw new RemoteWitnessException("its verdict allows certification, but its own statement lists a deviation that"
-                        + " the certificate leaves out");
+                throw new RemoteWitnessException(
+                        "its verdict allows certification, but its own statement lists a deviation that"
+                                + " the certificate leaves out");
             }
             if (found instanceof ConformanceFinding.Unchecked one && belongsToCase(certificate, one.leaf(), log)) {
-                throw new RemoteWitnessException("its verdict allows certification, but by its own statement it could not check"
-                        + " entry " + (one.leaf() + 1));
+                throw new RemoteWitnessException(
+                        "its verdict allows certification, but by its own statement it could not check" + " entry "
+                                + (one.leaf() + 1));
             }
         }
     }
@@ -189,7 +198,8 @@ final class RemoteCertificateFetcher {
         void requireSame(CaseCertificateNote certificate) throws RemoteWitnessException {
             boolean omitsEntries = certificate.head().size() > last && certificate.last() < last;
             if (omitsEntries || !certificate.caseIdentity().equals(identity)) {
-                throw new RemoteWitnessException("it certifies other entries, or another model, than this log has for the case");
+                throw new RemoteWitnessException(
+                        "it certifies other entries, or another model, than this log has for the case");
             }
         }
     }

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.ConformanceKeyParser;
 import org.chancery.ledger.verify.MalformedTextException;
@@ -63,7 +63,8 @@ final class RemoteConformancePoller implements AutoCloseable {
      * @param directory directory for the fetched case certificates
      * @param interval the polling interval
      */
-    RemoteConformancePoller(String origin, List<RemoteWitnessClient> witnesses, Path keyFile, Path directory, Duration interval) {
+    RemoteConformancePoller(
+            String origin, List<RemoteWitnessClient> witnesses, Path keyFile, Path directory, Duration interval) {
         this.witnesses = List.copyOf(witnesses.stream()
                 .collect(Collectors.toMap(
                         one -> one.key().name(), one -> one, (first, duplicate) -> first, LinkedHashMap::new))
@@ -74,7 +75,8 @@ final class RemoteConformancePoller implements AutoCloseable {
         this.certificates = this.witnesses.stream()
                 .collect(Collectors.toUnmodifiableMap(
                         one -> one.key().name(),
-                        one -> new RemoteCertificateCache(origin, one, new CaseCertificateStore(directoryFor(directory, one)))));
+                        one -> new RemoteCertificateCache(
+                                origin, one, new CaseCertificateStore(directoryFor(directory, one)))));
         this.witnesses.forEach(this::markPending);
         this.threads = this.witnesses.stream()
                 .map(one -> Thread.ofPlatform()
@@ -211,11 +213,14 @@ final class RemoteConformancePoller implements AutoCloseable {
      * Fetches the latest statement. If it is unusable, the previous one stays in use for validating certificates: a
      * witness that is replaying the log has already certified cases.
      */
-    private Optional<RemoteWitnessException> refreshStatement(RemoteWitnessClient witness, List<VerifierKey> trusted) throws RemoteWitnessException {
+    private Optional<RemoteWitnessException> refreshStatement(RemoteWitnessClient witness, List<VerifierKey> trusted)
+            throws RemoteWitnessException {
         String name = witness.key().name();
         Optional<ConformanceStatement> known = Optional.ofNullable(latest.get(name));
         try {
-            statements.fetchNewer(witness, trusted, known, published()).ifPresent(statement -> latest.put(name, statement));
+            statements
+                    .fetchNewer(witness, trusted, known, published())
+                    .ifPresent(statement -> latest.put(name, statement));
             return Optional.empty();
         } catch (RemoteWitnessException.UnreachableException e) {
             throw e;
@@ -228,7 +233,8 @@ final class RemoteConformancePoller implements AutoCloseable {
     }
 
     /** Reports a witness that has stopped issuing statements. Its earlier statement remains valid. */
-    private void requireProgress(String name, Optional<ConformanceStatement> before, ConformanceStatement now) throws RemoteWitnessException {
+    private void requireProgress(String name, Optional<ConformanceStatement> before, ConformanceStatement now)
+            throws RemoteWitnessException {
         boolean same = before.filter(statement -> statement.equals(now)).isPresent();
         boolean stalled = same && now.head().size() < published().head().size();
         int polls = stalled ? stalledPolls.merge(name, 1, Integer::sum) : 0;
@@ -250,8 +256,11 @@ final class RemoteConformancePoller implements AutoCloseable {
 
     private List<VerifierKey> trustedKeys(String witness) throws RemoteWitnessException {
         try {
-            List<VerifierKey> all = Files.exists(keyFile) ? ConformanceKeyParser.parse(Files.readString(keyFile)) : List.of();
-            return all.stream().filter(key -> key.name().equals(conformanceKeyName(witness))).toList();
+            List<VerifierKey> all =
+                    Files.exists(keyFile) ? ConformanceKeyParser.parse(Files.readString(keyFile)) : List.of();
+            return all.stream()
+                    .filter(key -> key.name().equals(conformanceKeyName(witness)))
+                    .toList();
         } catch (IOException e) {
             throw new RemoteWitnessException(keyFile.getFileName() + " cannot be read: " + e.getMessage());
         } catch (MalformedTextException e) {

@@ -5,10 +5,10 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.ConformanceCheckerFactory;
 import org.chancery.ledger.ConformanceStatement;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.CheckpointText;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
@@ -26,7 +26,13 @@ final class RemoteLogAuditor implements AutoCloseable {
     private final ConformanceWorker worker;
 
     /** @param url the log's URL prefix, which also serves its models */
-    RemoteLogAuditor(Witness witness, String origin, BoundedHttpClient http, URI url, ConformanceCheckerFactory checkerFactory, Clock clock) {
+    RemoteLogAuditor(
+            Witness witness,
+            String origin,
+            BoundedHttpClient http,
+            URI url,
+            ConformanceCheckerFactory checkerFactory,
+            Clock clock) {
         this.witness = witness;
         this.log = new TiledLogClient(http, url);
         this.models = new HttpModelSource(http, url, clock);
@@ -45,7 +51,9 @@ final class RemoteLogAuditor implements AutoCloseable {
         catchUp(origin);
         while (head.isPresent()
                 && worker.failure(attestor.witness()).isEmpty()
-                && latestStatement().filter(statement -> statement.head().size() >= head.get().size())
+                && latestStatement()
+                        .filter(statement ->
+                                statement.head().size() >= head.get().size())
                         .isEmpty()) {
             worker.awaitProgress();
         }

@@ -30,7 +30,13 @@ final class RemoteLogMonitor implements AutoCloseable {
      * @param url the log's URL prefix
      * @param peers other witnesses of the log to compare checkpoints with
      */
-    RemoteLogMonitor(Witness witness, BoundedHttpClient http, URI url, List<URI> peers, Optional<ConformanceCheckerFactory> checkerFactory, Clock clock) {
+    RemoteLogMonitor(
+            Witness witness,
+            BoundedHttpClient http,
+            URI url,
+            List<URI> peers,
+            Optional<ConformanceCheckerFactory> checkerFactory,
+            Clock clock) {
         this.witness = witness;
         this.http = http;
         this.url = url;

@@ -31,7 +31,11 @@ final class RemoteStatementFetcher {
      * @param keys its conformance keys; several during a rotation
      * @throws RemoteWitnessException if it has no acceptable statement
      */
-    Optional<ConformanceStatement> fetchNewer(RemoteWitnessClient witness, List<VerifierKey> keys, Optional<ConformanceStatement> known, PublishedLog published)
+    Optional<ConformanceStatement> fetchNewer(
+            RemoteWitnessClient witness,
+            List<VerifierKey> keys,
+            Optional<ConformanceStatement> known,
+            PublishedLog published)
             throws RemoteWitnessException {
         String path = WitnessResources.pathFor(origin, "/lawfulness");
         byte[] statement = get(witness, path, ConformanceStatementVerifier.MAX_BYTES)
@@ -40,14 +44,15 @@ final class RemoteStatementFetcher {
                 .isPresent()) {
             return Optional.empty();
         }
-        ConformanceNote note = requireAuthentic(keys, statement, Optional.empty()).note();
+        ConformanceNote note =
+                requireAuthentic(keys, statement, Optional.empty()).note();
         if (!note.origin().equals(origin)) {
             throw new RemoteWitnessException("it returned a statement about another log, " + note.origin());
         }
         published.requirePrefix(note.head());
         if (known.filter(previous -> isOlder(note, previous)).isPresent()) {
-            throw new RemoteWitnessException(
-                    "it returned an older statement than before, of " + note.head().size() + " entries");
+            throw new RemoteWitnessException("it returned an older statement than before, of "
+                    + note.head().size() + " entries");
         }
         byte[] list = get(witness, path + "/" + note.findings().hex(), MAX_FINDINGS_BYTES)
                 .orElseThrow(() -> new RemoteWitnessException("it does not serve the list of its statement"));
@@ -78,7 +83,8 @@ final class RemoteStatementFetcher {
         return switch (new ConformanceStatementVerifier(keys).verify(statement, list)) {
             case Outcome.Genuine genuine -> genuine;
             case Outcome.UnknownSigner(String name) ->
-                throw new RemoteWitnessException("its statement is signed by " + name + ", not by the key that is trusted for it");
+                throw new RemoteWitnessException(
+                        "its statement is signed by " + name + ", not by the key that is trusted for it");
             case Outcome.Altered altered -> throw new RemoteWitnessException("its statement's signature is invalid");
             case Outcome.OtherList other ->
                 throw new RemoteWitnessException("its list is not the one that its statement was signed with");
@@ -86,7 +92,8 @@ final class RemoteStatementFetcher {
         };
     }
 
-    private static Optional<byte[]> get(RemoteWitnessClient witness, String path, int maxBytes) throws RemoteWitnessException {
+    private static Optional<byte[]> get(RemoteWitnessClient witness, String path, int maxBytes)
+            throws RemoteWitnessException {
         try {
             return witness.read(path, maxBytes);
         } catch (BoundedHttpClient.BadResponseException e) {

@@ -5,7 +5,6 @@ import org.chancery.ledger.verify.CaseCertificateNote;
 /** A remote witness's response cannot be used. The message is one English sentence. */
 class RemoteWitnessException extends Exception {
 
-
     /** In characters; bounded because messages quote untrusted names. */
     private static final int MAX_MESSAGE_LENGTH = 500;
 
@@ -16,7 +15,6 @@ class RemoteWitnessException extends Exception {
     /** The witness does not respond at all. */
     static final class UnreachableException extends RemoteWitnessException {
 
-
         UnreachableException(String reason) {
             super(reason);
         }
@@ -24,7 +22,6 @@ class RemoteWitnessException extends Exception {
 
     /** A validly signed certificate was rejected, which also retracts the witness's earlier ones for the case. */
     static final class RejectedCertificateException extends RemoteWitnessException {
-
 
         private final transient CaseCertificateNote certificate;
 

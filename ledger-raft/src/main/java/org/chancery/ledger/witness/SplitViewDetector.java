@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.CheckpointText;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.MerkleProofVerifier;
@@ -103,7 +103,8 @@ final class SplitViewDetector {
             return new Result.NoCheckpoint(peer);
         }
         if (CheckpointValidator.isSplitView(theirs, own)) {
-            witness.addCheckpoint(new AddCheckpointRequest(own.size(), List.of(), note, remote)); // stores both as evidence
+            witness.addCheckpoint(
+                    new AddCheckpointRequest(own.size(), List.of(), note, remote)); // stores both as evidence
             return new Result.Fork(peer, theirs.size(), own.size());
         }
         if (!theirs.equals(own) && !isConsistent(theirs, own, log)) {

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TileReader;
-import org.chancery.ledger.log.TilePath;
 import org.chancery.ledger.log.MerkleProofBuilder;
+import org.chancery.ledger.log.TilePath;
 
 /**
  * An HTTP client for a C2SP tlog-tiles log. It verifies nothing, so callers must. Network errors in views are thrown as

@@ -13,14 +13,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.chancery.ledger.Hash;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceStatement;
+import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.log.DiskIo;
-import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.log.DirectoryLock;
+import org.chancery.ledger.log.DiskIo;
 import org.chancery.ledger.log.FileSigningKey;
+import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.MerkleHasher;
@@ -93,7 +93,8 @@ public final class Witness implements AutoCloseable {
                 throw e;
             }
         } catch (IOException e) {
-            throw new LedgerException.Unavailable("The witness in " + directory + " does not start: " + e.getMessage(), e);
+            throw new LedgerException.Unavailable(
+                    "The witness in " + directory + " does not start: " + e.getMessage(), e);
         }
     }
 
@@ -106,9 +107,12 @@ public final class Witness implements AutoCloseable {
         WitnessSigner signer = WitnessSigner.open(directory.resolve("keys").resolve("witness.p12"), name, clock);
         Files.writeString(directory.resolve("witness.vkey"), signer.publicKey().text() + "\n");
         FileSigningKey conformanceKey = FileSigningKey.open(
-                directory.resolve("keys").resolve(CONFORMANCE_ROLE + ".p12"), CONFORMANCE_ROLE, name + "/" + CONFORMANCE_ROLE);
+                directory.resolve("keys").resolve(CONFORMANCE_ROLE + ".p12"),
+                CONFORMANCE_ROLE,
+                name + "/" + CONFORMANCE_ROLE);
         Files.writeString(
-                directory.resolve(CONFORMANCE_ROLE + ".vkey"), verifierKey(conformanceKey).text() + "\n");
+                directory.resolve(CONFORMANCE_ROLE + ".vkey"),
+                verifierKey(conformanceKey).text() + "\n");
         Map<String, List<VerifierKey>> byOrigin = logs.stream().collect(Collectors.groupingBy(VerifierKey::name));
         Map<String, WitnessedLog> witnessed = new ConcurrentSkipListMap<>();
         for (Map.Entry<String, List<VerifierKey>> log : byOrigin.entrySet()) {
@@ -134,7 +138,9 @@ public final class Witness implements AutoCloseable {
         String origin = log.getFirst().name();
         try {
             if (!logs.containsKey(origin)) {
-                logs.put(origin, new WitnessedLog(origin, log, signer, new WitnessCheckpointStore(logDirectory(origin), disk)));
+                logs.put(
+                        origin,
+                        new WitnessedLog(origin, log, signer, new WitnessCheckpointStore(logDirectory(origin), disk)));
             }
         } catch (IOException e) {
             throw new LedgerException.Unavailable(
@@ -163,7 +169,9 @@ public final class Witness implements AutoCloseable {
 
     AddCheckpointResponse addCheckpoint(AddCheckpointRequest request) {
         WitnessedLog log = logs.get(request.checkpoint().origin());
-        return log == null ? new AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason.UNKNOWN_LOG) : log.add(request);
+        return log == null
+                ? new AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason.UNKNOWN_LOG)
+                : log.add(request);
     }
 
     /** Checks a checkpoint's origin and signature, and returns the rejection reason, if any. */

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.DiskIo;
 import org.chancery.ledger.verify.CheckpointText;
 import org.chancery.ledger.verify.MalformedTextException;
@@ -65,7 +65,8 @@ final class WitnessCheckpointStore {
         try {
             SignedNote note = SignedNote.parse(Files.readString(file));
             if (own.verify(note) instanceof WitnessKey.CosignatureStatus.Cosigned) {
-                return Optional.of(new StoredCheckpoint(note, CheckpointText.of(note).head()));
+                return Optional.of(
+                        new StoredCheckpoint(note, CheckpointText.of(note).head()));
             }
             throw damaged(file, "this witness did not cosign it");
         } catch (MalformedTextException e) {

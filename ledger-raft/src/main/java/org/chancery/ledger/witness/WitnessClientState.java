@@ -3,9 +3,9 @@ package org.chancery.ledger.witness;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
@@ -38,7 +38,8 @@ final class WitnessClientState {
                 if (from > target.size()) {
                     return onWitnessAhead(from, log.size());
                 }
-                AddCheckpointResponse response = client.addCheckpoint(AddCheckpointRequest.of(from, log.consistencyProof(from, target.size()), checkpoint));
+                AddCheckpointResponse response = client.addCheckpoint(
+                        AddCheckpointRequest.of(from, log.consistencyProof(from, target.size()), checkpoint));
                 switch (response) {
                     case AddCheckpointResponse.Cosigned(SignedNote.Signature line) -> {
                         return accept(line, checkpoint, target);
@@ -98,7 +99,9 @@ final class WitnessClientState {
 
     /** @param checkerFailure its conformance checker's failure, if known */
     WitnessStatus status(String origin, Optional<CheckerFailure> checkerFailure) {
-        int splitViews = client.local().map(witness -> witness.splitViews(origin)).orElse(0);
-        return new WitnessStatus(client.key().name(), client.key().text(), head, cosignedAt, splitViews, failure, checkerFailure);
+        int splitViews =
+                client.local().map(witness -> witness.splitViews(origin)).orElse(0);
+        return new WitnessStatus(
+                client.key().name(), client.key().text(), head, cosignedAt, splitViews, failure, checkerFailure);
     }
 }

@@ -47,7 +47,8 @@ public final class WitnessCommand {
     private final CountDownLatch stopped = new CountDownLatch(1);
 
     /** @param checkerFactory creates conformance checkers; without it the witness only cosigns */
-    WitnessCommand(Locale locale, PrintStream out, PrintStream err, Optional<ConformanceCheckerFactory> checkerFactory) {
+    WitnessCommand(
+            Locale locale, PrintStream out, PrintStream err, Optional<ConformanceCheckerFactory> checkerFactory) {
         this.messages = new WitnessMessages(locale);
         this.out = out;
         this.err = err;
@@ -141,7 +142,8 @@ public final class WitnessCommand {
             for (URI address : options.logs()) {
                 out.println(messages.format("following", address));
                 logs.put(
-                        new RemoteLogMonitor(witness, http, address, options.peers(), checkerFactory, Clock.systemUTC()),
+                        new RemoteLogMonitor(
+                                witness, http, address, options.peers(), checkerFactory, Clock.systemUTC()),
                         new WitnessStatusLogger(messages, out, err));
             }
             do {
@@ -240,7 +242,8 @@ public final class WitnessCommand {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            throw new WitnessOptions.UsageException("error.read", file, e.getClass().getSimpleName());
+            throw new WitnessOptions.UsageException(
+                    "error.read", file, e.getClass().getSimpleName());
         }
     }
 }

@@ -29,7 +29,8 @@ final class WitnessMessages {
         return switch (result) {
             case CheckpointPoller.Result.Unchanged one -> format("nothing", one.origin(), one.size());
             case CheckpointPoller.Result.Cosigned one -> format("cosigned", one.origin(), one.size());
-            case CheckpointPoller.Result.RolledBack one -> format("went-back", one.origin(), one.size(), one.cosigned());
+            case CheckpointPoller.Result.RolledBack one ->
+                format("went-back", one.origin(), one.size(), one.cosigned());
             case CheckpointPoller.Result.Rejected one -> format("refused", format("reason." + one.reason()));
             case CheckpointPoller.Result.Unreadable one -> format("unreadable", one.reason());
             case CheckpointPoller.Result.WriteFailed one -> format("unable", one.reason());

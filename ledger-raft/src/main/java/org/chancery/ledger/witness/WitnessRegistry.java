@@ -75,11 +75,12 @@ public final class WitnessRegistry implements AutoCloseable {
         return start(Optional.of(shard), available, missing);
     }
 
-    private CosignatureCollector start(Optional<String> shard, List<WitnessClient> available, List<WitnessStatus> missing) {
+    private CosignatureCollector start(
+            Optional<String> shard, List<WitnessClient> available, List<WitnessStatus> missing) {
         String log = shard.map(name -> SiblingLogs.of(origin, name)).orElse(origin);
         Path policy = data.resolve(LocalWitnessSetup.CERTIFICATION_POLICY);
-        Path certificateDirectory =
-                data.resolve(REMOTE_CERTIFICATES).resolve(shard.map("shards/"::concat).orElse(""));
+        Path certificateDirectory = data.resolve(REMOTE_CERTIFICATES)
+                .resolve(shard.map("shards/"::concat).orElse(""));
         List<RemoteWitnessClient> remote = available.stream()
                 .filter(RemoteWitnessClient.class::isInstance)
                 .map(RemoteWitnessClient.class::cast)
@@ -89,15 +90,19 @@ public final class WitnessRegistry implements AutoCloseable {
                 log,
                 available,
                 missing,
-                conformanceKeys -> CertificationPolicyFile.open(policy, origin, conformanceKeys, all).forLog(log),
+                conformanceKeys -> CertificationPolicyFile.open(policy, origin, conformanceKeys, all)
+                        .forLog(log),
                 remote.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(new RemoteConformancePoller(log, remote, policy, certificateDirectory, RemoteConformancePoller.POLL_INTERVAL)),
+                        : Optional.of(new RemoteConformancePoller(
+                                log, remote, policy, certificateDirectory, RemoteConformancePoller.POLL_INTERVAL)),
                 interval);
     }
 
     private List<VerifierKey> keysOf(String shard) {
-        return keys.stream().map(key -> key.withName(SiblingLogs.of(origin, shard))).toList();
+        return keys.stream()
+                .map(key -> key.withName(SiblingLogs.of(origin, shard)))
+                .toList();
     }
 
     /** Sets the main ledger's current keys, which also sign the shards. */

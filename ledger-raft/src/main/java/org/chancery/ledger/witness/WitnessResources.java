@@ -43,7 +43,8 @@ record WitnessResources(Witness witness) {
             String digest = statementPath.group(2);
             return digest == null
                     ? latest.map(ConformanceStatement::note)
-                    : latest.filter(statement -> statement.findingsDigest().hex().equals(digest))
+                    : latest.filter(statement ->
+                                    statement.findingsDigest().hex().equals(digest))
                             .map(ConformanceStatement::findingsText);
         }
         Matcher certificate = CERTIFICATE.matcher(path);

@@ -67,7 +67,8 @@ final class WitnessServer implements AutoCloseable {
             exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
             exchange.sendResponseHeaders(reply.status(), body.length);
             exchange.getResponseBody().write(body);
-            exchange.getResponseBody().flush(); // flush first: closing waits for the rest of a possibly oversized request
+            exchange.getResponseBody()
+                    .flush(); // flush first: closing waits for the rest of a possibly oversized request
         }
     }
 
@@ -104,7 +105,8 @@ final class WitnessServer implements AutoCloseable {
             case AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason reason)
             when reason == AddCheckpointResponse.Reason.SPLIT_VIEW ->
                 new Reply(reason.status(), SIZE, oldSize(request) + "\n"); // this size was cosigned with another root
-            case AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason reason) -> text(reason.status(), reason.text() + "\n");
+            case AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason reason) ->
+                text(reason.status(), reason.text() + "\n");
         };
     }
 

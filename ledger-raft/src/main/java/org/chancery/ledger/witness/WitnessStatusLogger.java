@@ -33,7 +33,8 @@ final class WitnessStatusLogger {
     /** @return whether the log is cosigned up to its served checkpoint */
     boolean logPoll(CheckpointPoller.Result result) {
         String sentence = messages.describePoll(result);
-        boolean good = result instanceof CheckpointPoller.Result.Cosigned || result instanceof CheckpointPoller.Result.Unchanged;
+        boolean good = result instanceof CheckpointPoller.Result.Cosigned
+                || result instanceof CheckpointPoller.Result.Unchanged;
         if (!sentence.equals(lastPoll)) {
             (good ? out : err).println(sentence);
             lastPoll = sentence;
@@ -43,7 +44,9 @@ final class WitnessStatusLogger {
 
     void logSplitViews(Collection<WitnessedLog> logs) {
         for (WitnessedLog log : logs) {
-            log.splitViews().stream().filter(reportedSplitViews::add).forEach(pair -> err.println(messages.format("split", pair)));
+            log.splitViews().stream()
+                    .filter(reportedSplitViews::add)
+                    .forEach(pair -> err.println(messages.format("split", pair)));
         }
     }
 
@@ -75,7 +78,8 @@ final class WitnessStatusLogger {
         RemoteLogAuditor auditor = monitor.auditor().get();
         auditor.latestStatement().ifPresent(this::logStatement);
         Optional<CheckerFailure> failure = auditor.failure();
-        String message = failure.map(found -> messages.format(found.permanent() ? "judge.stopped" : "judge.silent", found.reason()))
+        String message = failure.map(
+                        found -> messages.format(found.permanent() ? "judge.stopped" : "judge.silent", found.reason()))
                 .orElse("");
         if (!message.equals(lastFailure) && !message.isEmpty()) {
             err.println(message);

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 import org.slf4j.Logger;
@@ -27,7 +27,8 @@ final class WitnessedLog {
     private volatile Optional<WitnessCheckpointStore.StoredCheckpoint> latest;
 
     /** @param keys the keys trusted for this log, all named after its origin */
-    WitnessedLog(String origin, List<VerifierKey> keys, WitnessSigner signer, WitnessCheckpointStore store) throws IOException {
+    WitnessedLog(String origin, List<VerifierKey> keys, WitnessSigner signer, WitnessCheckpointStore store)
+            throws IOException {
         this.origin = origin;
         this.keys = List.copyOf(keys);
         this.signer = signer;
@@ -81,7 +82,8 @@ final class WitnessedLog {
             return;
         }
         try {
-            store.saveEvidence(WitnessCheckpointStore.ForkType.INCONSISTENT, latest.get().note(), withLogSignaturesOnly(note));
+            store.saveEvidence(
+                    WitnessCheckpointStore.ForkType.INCONSISTENT, latest.get().note(), withLogSignaturesOnly(note));
         } catch (IOException e) {
             throw new LedgerException.Unavailable("The witness cannot write to its directory", e);
         }
@@ -110,7 +112,10 @@ final class WitnessedLog {
                     "{} signed two different logs of {} entries: both checkpoints are kept as proof",
                     origin,
                     request.head().size());
-            store.saveEvidence(WitnessCheckpointStore.ForkType.SPLIT_VIEW, latest.get().note(), withLogSignaturesOnly(request.note()));
+            store.saveEvidence(
+                    WitnessCheckpointStore.ForkType.SPLIT_VIEW,
+                    latest.get().note(),
+                    withLogSignaturesOnly(request.note()));
         }
     }
 

@@ -31,7 +31,8 @@ final class CrashMatrix {
             new FaultyDisk.Fault.Torn(50),
             new FaultyDisk.Fault.Torn(-1));
 
-    private static final LogStoreState.FinalizationPolicy EACH_TILE = new LogStoreState.FinalizationPolicy(1, Long.MAX_VALUE);
+    private static final LogStoreState.FinalizationPolicy EACH_TILE =
+            new LogStoreState.FinalizationPolicy(1, Long.MAX_VALUE);
 
     /** Unless the run is exhaustive, one case in this many is tested. */
     private static final int SAMPLE = 20;
@@ -159,7 +160,8 @@ final class CrashMatrix {
         Path copy = LogStoreCopier.of(filledStore, work.resolve("sound"));
         FaultyDisk disk = FaultyDisk.healthy();
         assertThat(new Workload(filled).run(copy, disk)).isTrue();
-        long finalizedTiles = expected.size() / TiledMerkleTree.WIDTH - CrashEntryFixture.leavesBelow(filled) / TiledMerkleTree.WIDTH;
+        long finalizedTiles =
+                expected.size() / TiledMerkleTree.WIDTH - CrashEntryFixture.leavesBelow(filled) / TiledMerkleTree.WIDTH;
         assertThat(finalizedTiles).as("tiles sealed on the way").isEqualTo(expectedTiles);
         referenceStore = Files.move(copy, work.resolve("whole-" + filled));
         return disk.steps();

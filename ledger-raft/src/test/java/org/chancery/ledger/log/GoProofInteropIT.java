@@ -52,7 +52,9 @@ class GoProofInteropIT {
             Checkpoint signed = key.sign(store.head(), Instant.parse("2026-11-24T01:02:03Z"));
             CommittedValue value = new CommittedValue(0, "name", Optional.empty());
             for (int index : new int[] {0, 255, 256, 511, LEAVES - 1}) {
-                extractProof(ReceiptFactory.of(store, index, signed).withValues(List.of(value)).text());
+                extractProof(ReceiptFactory.of(store, index, signed)
+                        .withValues(List.of(value))
+                        .text());
                 assertThat(runGoVerifier(vkey))
                         .isEqualTo(new Outcome(0, "entry " + index + " of " + LEAVES + " in " + ORIGIN + "\n"));
             }
@@ -60,8 +62,9 @@ class GoProofInteropIT {
         Path entry = temp.resolve("entry");
         Files.writeString(entry, Files.readString(entry).replace("999", "998"));
         assertThat(runGoVerifier(vkey)).isEqualTo(new Outcome(1, "invalid transparency proof\n"));
-        String foreign =
-                LogSigningKeys.open(temp.resolve("foreign.p12"), ORIGIN).verifierKey().text();
+        String foreign = LogSigningKeys.open(temp.resolve("foreign.p12"), ORIGIN)
+                .verifierKey()
+                .text();
         assertThat(runGoVerifier(foreign).code()).isOne();
     }
 

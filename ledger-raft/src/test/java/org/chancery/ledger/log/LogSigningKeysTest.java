@@ -10,8 +10,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.MerkleHasher;
@@ -98,8 +98,8 @@ class LogSigningKeysTest {
         assertThat(note.toCheckpoint()).isEqualTo(signed);
         assertThat(note.signedAt()).isEqualTo(Instant.parse("2026-11-24T01:02:03.456Z"));
         assertThat(note.isSignedBy(VerifierKey.parse(key.verifierKey().text()))).isTrue();
-        assertThat(note.isSignedBy(
-                        LogSigningKeys.open(directory.resolve("other.p12"), ORIGIN).verifierKey()))
+        assertThat(note.isSignedBy(LogSigningKeys.open(directory.resolve("other.p12"), ORIGIN)
+                        .verifierKey()))
                 .isFalse();
     }
 }

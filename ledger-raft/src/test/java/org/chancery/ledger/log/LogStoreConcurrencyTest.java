@@ -13,10 +13,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Leaf;
-import org.chancery.ledger.verify.MerkleProofVerifier;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.MerkleHasher;
+import org.chancery.ledger.verify.MerkleProofVerifier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,9 +61,11 @@ class LogStoreConcurrencyTest {
             Leaf leaf = store.leaf(index);
             Hash hash = new Hash(MerkleHasher.leaf(leaf.publicPart()));
             List<Hash> proof = store.inclusionProof(index, head.size());
-            assertThat(MerkleProofVerifier.verifyInclusion(index, hash, proof, head)).isTrue();
+            assertThat(MerkleProofVerifier.verifyInclusion(index, hash, proof, head))
+                    .isTrue();
             List<Hash> growth = store.consistencyProof(older.size(), head.size());
-            assertThat(MerkleProofVerifier.verifyConsistency(older, head, growth)).isTrue();
+            assertThat(MerkleProofVerifier.verifyConsistency(older, head, growth))
+                    .isTrue();
             assertThat(store.find(leaf.id()).orElseThrow().index()).isEqualTo(index);
             older = head;
             rounds++;

@@ -43,7 +43,8 @@ class LogStoreCopyTest {
             // Raft reapplies entries after the old position; their leaves already exist.
             append(copy, OWN);
             assertThat(copy.head()).isEqualTo(original.head());
-            copy.markApplied(original.lastApplied().term(), original.lastApplied().index());
+            copy.markApplied(
+                    original.lastApplied().term(), original.lastApplied().index());
             copy.close();
             try (LogStore opened = LogStore.open(temp.resolve("copy"))) {
                 assertThat(opened.lastApplied()).isEqualTo(original.lastApplied());

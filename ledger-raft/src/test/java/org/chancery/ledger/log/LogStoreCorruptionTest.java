@@ -43,7 +43,8 @@ class LogStoreCorruptionTest {
 
     /** Opens a store that finalises each tile as soon as it is full. */
     private LogStore open() {
-        return LogStore.open(directory, new FileSystemDiskIo(directory), new LogStoreState.FinalizationPolicy(1, Long.MAX_VALUE));
+        return LogStore.open(
+                directory, new FileSystemDiskIo(directory), new LogStoreState.FinalizationPolicy(1, Long.MAX_VALUE));
     }
 
     private static long append(LogStore store, int i) {
@@ -287,7 +288,8 @@ class LogStoreCorruptionTest {
 
     private LedgerException.DamagedStore openExpectingDamage() {
         return catchThrowableOfType(
-                LedgerException.DamagedStore.class, () -> LogStore.open(directory).close());
+                LedgerException.DamagedStore.class,
+                () -> LogStore.open(directory).close());
     }
 
     /** An attacker who can write the journal can forge checksums, so the frame structure is validated too. */

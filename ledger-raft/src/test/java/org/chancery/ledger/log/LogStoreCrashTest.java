@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LogStoreCrashTest {
 
-    private static final LogStoreState.FinalizationPolicy TWO_TILES = new LogStoreState.FinalizationPolicy(2, Long.MAX_VALUE);
+    private static final LogStoreState.FinalizationPolicy TWO_TILES =
+            new LogStoreState.FinalizationPolicy(2, Long.MAX_VALUE);
 
     @TempDir
     private Path directory;

@@ -58,8 +58,8 @@ class LogStorePropertyTest {
     }
 
     private LogStore open() {
-        LogStoreState.FinalizationPolicy finalization =
-                new LogStoreState.FinalizationPolicy(1 + random.nextInt(4), random.nextBoolean() ? Long.MAX_VALUE : 100_000);
+        LogStoreState.FinalizationPolicy finalization = new LogStoreState.FinalizationPolicy(
+                1 + random.nextInt(4), random.nextBoolean() ? Long.MAX_VALUE : 100_000);
         return LogStore.open(directory, new FileSystemDiskIo(directory), finalization);
     }
 
@@ -99,7 +99,8 @@ class LogStorePropertyTest {
     }
 
     private void advance() {
-        applied = new LogStore.RaftPosition(applied.term() + random.nextInt(2), applied.index() + 1 + random.nextInt(3));
+        applied =
+                new LogStore.RaftPosition(applied.term() + random.nextInt(2), applied.index() + 1 + random.nextInt(3));
     }
 
     private void compare(LogStore store) {

@@ -25,13 +25,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.security.auth.login.LoginException;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.LogKeyAdmin;
-import org.chancery.ledger.NodeSigningKey;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.LogKeyAdmin;
+import org.chancery.ledger.NodeSigningKey;
 import org.chancery.ledger.SigningConfig;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.MerkleHasher;
@@ -86,14 +86,16 @@ class Pkcs11SigningKeyIT {
     @Test
     void itSignsCheckpoints() throws MalformedTextException {
         Pkcs11SigningKey token = Pkcs11SigningKey.open(tokenConfig("log", pinFile), ORIGIN);
-        LogSigningKeys key = LogSigningKeys.open(directory.resolve("log.p12"), ORIGIN).withKey(token);
+        LogSigningKeys key =
+                LogSigningKeys.open(directory.resolve("log.p12"), ORIGIN).withKey(token);
         for (int i = 0; i < 20; i++) {
             CheckpointNote note = CheckpointNote.parse(
                     key.sign(EMPTY, Instant.ofEpochSecond(1_795_000_000L + i)).note());
             assertThat(key.verifierKeys()).hasSize(2).allMatch(note::isSignedBy);
         }
         assertThat(key.verifierKeys().getLast().algorithm()).isEqualTo(SignatureAlgorithm.P256);
-        assertThat(Pkcs11SigningKey.open(tokenConfig("log", pinFile), ORIGIN).publicKey()).isEqualTo(token.publicKey());
+        assertThat(Pkcs11SigningKey.open(tokenConfig("log", pinFile), ORIGIN).publicKey())
+                .isEqualTo(token.publicKey());
     }
 
     /** The certificate names the log but the verifier key names the node: key names are not stored in tokens. */
@@ -105,7 +107,8 @@ class Pkcs11SigningKeyIT {
         assertThat(signature).containsEntry("algorithm", "p-256").containsEntry("key", node.text());
         assertThat(node.text()).startsWith("engine-1+");
         assertThat(SignatureAlgorithm.P256.verify(
-                        Pkcs11SigningKey.open(tokenConfig("log", pinFile), ORIGIN).publicKey(),
+                        Pkcs11SigningKey.open(tokenConfig("log", pinFile), ORIGIN)
+                                .publicKey(),
                         record,
                         Base64.getDecoder().decode(signature.get("value"))))
                 .isTrue();
@@ -146,14 +149,17 @@ class Pkcs11SigningKeyIT {
         // the PIN is correct again, but there is no automatic retry after a rejection
         Files.writeString(mayChange, PIN);
         assertThatThrownBy(() -> token.sign(message)).hasMessageContaining("rejects the PIN");
-        assertThat(Pkcs11SigningKey.open(tokenConfig("log", mayChange), ORIGIN).sign(message)).isNotEmpty();
+        assertThat(Pkcs11SigningKey.open(tokenConfig("log", mayChange), ORIGIN).sign(message))
+                .isNotEmpty();
     }
 
     @Test
     void missingOrInsecureSettingsAreReported() throws IOException {
         assertRejected(tokenConfig("other", pinFile), "no key with a certificate named 'other'");
         assertRejected(new SigningConfig.Token(Tool.SOFTHSM.path(), slot + 1, "log", pinFile), "slot " + (slot + 1));
-        assertRejected(new SigningConfig.Token(Path.of("/nowhere/lib.so"), slot, "log", pinFile), "no library /nowhere/lib.so");
+        assertRejected(
+                new SigningConfig.Token(Path.of("/nowhere/lib.so"), slot, "log", pinFile),
+                "no library /nowhere/lib.so");
         Path open = ownerOnly("open", PIN);
         Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-r--r--"));
         assertRejected(tokenConfig("log", open), "chmod 600");
@@ -168,14 +174,16 @@ class Pkcs11SigningKeyIT {
         LogKeyAdmin.Officer clerk = new LogKeyAdmin.Officer("clerk.test", directory.resolve("clerk.p12"));
         Files.writeString(data.resolve("officers.vkey"), LogKeyAdmin.loadOrCreateOfficerKey(clerk) + "\n");
         LedgerNodeConfig plain = LedgerNodeConfig.singleMachine(ORIGIN, data);
-        LedgerNodeConfig inFile = plain.withSigning(new SigningConfig(Set.of(SigningConfig.Algorithm.P256), Optional.empty()));
-        LedgerNodeConfig inToken = plain.withSigning(new SigningConfig(Set.of(), Optional.of(tokenConfig("log", pinFile))));
+        LedgerNodeConfig inFile =
+                plain.withSigning(new SigningConfig(Set.of(SigningConfig.Algorithm.P256), Optional.empty()));
+        LedgerNodeConfig inToken =
+                plain.withSigning(new SigningConfig(Set.of(), Optional.of(tokenConfig("log", pinFile))));
         LedgerNode.start(inFile).close();
         assertThatThrownBy(() -> LedgerNode.start(inToken)).hasMessageContaining("keys rotate --line p-256 --label");
 
         LogKeyAdmin.Reason routine = new LogKeyAdmin.Reason.Routine();
-        LogKeyAdmin.ChangeResult change =
-                LogKeyAdmin.rotate(inToken, new LogKeyAdmin.KeySlot.InToken("log"), routine, List.of(clerk), Clock.systemUTC());
+        LogKeyAdmin.ChangeResult change = LogKeyAdmin.rotate(
+                inToken, new LogKeyAdmin.KeySlot.InToken("log"), routine, List.of(clerk), Clock.systemUTC());
         assertThat(change.entries()).containsExactly(0L, 1L);
         assertThat(Files.readAllLines(data.resolve("log.vkey")).getLast()).isEqualTo(change.key());
         assertThat(data.resolve("voter-1/keys/log.p-256.p12")).doesNotExist();
@@ -201,7 +209,8 @@ class Pkcs11SigningKeyIT {
         assertThat(Files.readString(data.resolve("log.keys")).lines()).hasSizeGreaterThan(4);
         assertThatThrownBy(() -> LedgerNode.start(inToken)).hasMessageContaining(change.key());
         // a retired key cannot be reactivated
-        LedgerNodeConfig inNext = plain.withSigning(new SigningConfig(Set.of(), Optional.of(tokenConfig("next", pinFile))));
+        LedgerNodeConfig inNext =
+                plain.withSigning(new SigningConfig(Set.of(), Optional.of(tokenConfig("next", pinFile))));
         assertThatThrownBy(() -> LogKeyAdmin.rotate(
                         inNext, new LogKeyAdmin.KeySlot.InToken("log"), routine, List.of(clerk), Clock.systemUTC()))
                 .hasMessageContaining("was revoked");
@@ -210,12 +219,13 @@ class Pkcs11SigningKeyIT {
     }
 
     /** The token can no longer sign, so the next key is a file key again. Two entries record the change. */
-    private static void assertRecoveryFromLostToken(Path data, LedgerNodeConfig inFile, LedgerNodeConfig inToken, LogKeyAdmin.Officer clerk)
+    private static void assertRecoveryFromLostToken(
+            Path data, LedgerNodeConfig inFile, LedgerNodeConfig inToken, LogKeyAdmin.Officer clerk)
             throws IOException {
         LogKeyAdmin.KeySlot file = new LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm.P256);
         String before = Files.readAllLines(data.resolve("log.vkey")).getLast();
-        assertThatThrownBy(() ->
-                        LogKeyAdmin.rotate(inFile, file, new LogKeyAdmin.Reason.Routine(), List.of(clerk), Clock.systemUTC()))
+        assertThatThrownBy(() -> LogKeyAdmin.rotate(
+                        inFile, file, new LogKeyAdmin.Reason.Routine(), List.of(clerk), Clock.systemUTC()))
                 .hasMessageContaining("must sign the entry");
         assertThat(data.resolve("log.p-256.next")).doesNotExist();
         LogKeyAdmin.ChangeResult change =

@@ -71,9 +71,11 @@ class SignatureInteropIT {
         Files.write(signature, signatureOf(own).bytes());
         Path pem = pem("PUBLIC KEY", spki(own));
         Path text = Files.writeString(temp.resolve("text"), note.text());
-        assertThat(openssl(verifyArguments(algorithm, pem, signature, text)).code()).isZero();
+        assertThat(openssl(verifyArguments(algorithm, pem, signature, text)).code())
+                .isZero();
         Files.writeString(text, note.text().replace("2026", "2027"));
-        assertThat(openssl(verifyArguments(algorithm, pem, signature, text)).code()).isNotZero();
+        assertThat(openssl(verifyArguments(algorithm, pem, signature, text)).code())
+                .isNotZero();
     }
 
     @ParameterizedTest
@@ -82,7 +84,8 @@ class SignatureInteropIT {
         boolean sm2 = algorithm == SignatureAlgorithm.SM2;
         Path secret = temp.resolve("secret.pem");
         String curve = "ec_paramgen_curve:" + (sm2 ? "SM2" : "P-256");
-        requireOpensslSuccess("genpkey", "-algorithm", sm2 ? "SM2" : "EC", "-pkeyopt", curve, "-out", secret.toString());
+        requireOpensslSuccess(
+                "genpkey", "-algorithm", sm2 ? "SM2" : "EC", "-pkeyopt", curve, "-out", secret.toString());
         Path der = temp.resolve("public.der");
         requireOpensslSuccess("pkey", "-in", secret.toString(), "-pubout", "-outform", "DER", "-out", der.toString());
         byte[] spki = Files.readAllBytes(der);

@@ -67,7 +67,8 @@ class TileCorruptionTest {
         int length = 2 + ("{\"n\":" + 200 * 256 + "}").length();
         for (int n = 0; n < CORRUPTED_BYTES; n++) {
             int entry = random.nextInt(bundle.length / length);
-            LedgerException.DamagedStore damage = flipBitAndDetect(entries, entry * length + 2 + random.nextInt(length - 2));
+            LedgerException.DamagedStore damage =
+                    flipBitAndDetect(entries, entry * length + 2 + random.nextInt(length - 2));
             assertThat(damage.file()).isEqualTo(entries.file().toString());
             assertThat(damage.offset()).isEqualTo((long) entry * length);
         }
@@ -79,7 +80,8 @@ class TileCorruptionTest {
             assertThat(damage.file()).isEqualTo(tileFile.file().toString());
             assertThat(damage.offset()).isEqualTo(PrivateBundleHeader.HEADER_BYTES + part * 20L);
         }
-        LedgerException.DamagedStore header = flipBitAndDetect(tileFile, random.nextInt(PrivateBundleHeader.HEADER_BYTES));
+        LedgerException.DamagedStore header =
+                flipBitAndDetect(tileFile, random.nextInt(PrivateBundleHeader.HEADER_BYTES));
         assertThat(header.file()).isEqualTo(tileFile.file().toString());
     }
 
@@ -138,7 +140,8 @@ class TileCorruptionTest {
     }
 
     /** Returns the error from opening the store or reading the bundle. The full scan is tested elsewhere. */
-    private static LedgerException.DamagedStore overwriteAndDetect(TileFile tileFile, byte[] altered) throws IOException {
+    private static LedgerException.DamagedStore overwriteAndDetect(TileFile tileFile, byte[] altered)
+            throws IOException {
         Files.write(tileFile.file(), altered);
         long first = tileFile.bundle() * TiledMerkleTree.WIDTH;
         return catchThrowableOfType(LedgerException.DamagedStore.class, () -> {

@@ -33,7 +33,9 @@ class AdditionalSigningKeysTest {
     }
 
     private VerifierKey start(boolean logExists) {
-        byte[] key = new AdditionalSigningKeys(data, ORIGIN, voters).openFileKey(ALGORITHM, logExists).publicKey();
+        byte[] key = new AdditionalSigningKeys(data, ORIGIN, voters)
+                .openFileKey(ALGORITHM, logExists)
+                .publicKey();
         return new VerifierKey(ORIGIN, ALGORITHM, key);
     }
 

@@ -17,16 +17,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.chancery.ledger.LedgerBackup;
 import org.chancery.ledger.AppendResult;
-import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerBackup;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.LogKeyAdmin;
-import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.SubjectKeyStore;
+import org.chancery.ledger.TreeHead;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.FAULTS)
 class BackupIT {
 
-    private static final LedgerBackup.RestoreOptions DEFAULT_OPTIONS = new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty());
+    private static final LedgerBackup.RestoreOptions DEFAULT_OPTIONS =
+            new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty());
 
     @TempDir
     Path temp;
@@ -114,7 +115,8 @@ class BackupIT {
             assertThat(next.term()).isGreaterThan(term);
             VoterGroupFixture.awaitEqualHeads(group);
             group.stop("voter-2"); // each remaining voter has the full log
-            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index()).isEqualTo(before.size() + 1);
+            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index())
+                    .isEqualTo(before.size() + 1);
         }
     }
 
@@ -123,10 +125,12 @@ class BackupIT {
         TreeHead before;
         try (LocalVoterGroup group = LocalVoterGroup.start(config("data"))) {
             Ledger main = group.ledger();
-            Map<String, Object> fields = VoterGroupFixture.retry(() -> main.sideLedgers().addLedgerFields("readings"));
+            Map<String, Object> fields =
+                    VoterGroupFixture.retry(() -> main.sideLedgers().addLedgerFields("readings"));
             LedgerEntry added = MembershipEntryFixture.entry(SideLedgerService.ADDED, fields);
             VoterGroupFixture.retry(() -> main.append(added, main.writableTerm().orElse(0L)));
-            VoterGroupFixture.await("it is kept", () -> main.sideLedgers().ledger("readings").isPresent());
+            VoterGroupFixture.await(
+                    "it is kept", () -> main.sideLedgers().ledger("readings").isPresent());
             Ledger readings = main.sideLedgers().ledger("readings").orElseThrow();
             VoterGroupFixture.appendWithRetry(readings, 40);
             before = readings.head();
@@ -198,7 +202,10 @@ class BackupIT {
             VoterGroupFixture.await("a checkpoint on the disk", () -> isCheckpointPersisted(other));
             LedgerBackup.create(config("other"), temp.resolve("of-other"), Optional.of(subjectKeys), "");
         }
-        assertRestoreRejected(config("restored"), new LedgerBackup.RestoreOptions(false, Optional.of(subjectKeys), Optional.empty()), "another log");
+        assertRestoreRejected(
+                config("restored"),
+                new LedgerBackup.RestoreOptions(false, Optional.of(subjectKeys), Optional.empty()),
+                "another log");
         Files.move(temp.resolve("backup/store"), temp.resolve("store"));
         Files.move(temp.resolve("other/voter-1/store"), temp.resolve("backup/store"));
         assertRestoreRejected(config("restored"), DEFAULT_OPTIONS, "do not match the tree that the log signed");
@@ -226,8 +233,8 @@ class BackupIT {
             backUpAllEntries(group, subjectKeys);
         }
 
-        LedgerBackup.RestoreResult restored =
-                LedgerBackup.restore(earlier, config("restored"), new LedgerBackup.RestoreOptions(false, subjectKeys, Optional.empty()));
+        LedgerBackup.RestoreResult restored = LedgerBackup.restore(
+                earlier, config("restored"), new LedgerBackup.RestoreOptions(false, subjectKeys, Optional.empty()));
 
         assertThat(restored.subjectKeys()).isTrue();
     }
@@ -252,25 +259,34 @@ class BackupIT {
         try (LedgerClusterFixture nodes = LedgerClusterFixture.bootstrap("chancery.test/log", temp)) {
             nodes.start("voter-1", "voter-2", "voter-3");
             nodes.append(10);
-            byte[] key = VoterGroupFixture.createKeyWithRetry(nodes.get(nodes.leader()).subjectKeys(), "p-1");
+            byte[] key = VoterGroupFixture.createKeyWithRetry(
+                    nodes.get(nodes.leader()).subjectKeys(), "p-1");
             nodes.awaitEqualHeads();
             VoterGroupFixture.await(
                     "its checkpoint",
-                    () -> createBackup("voter-3", Optional.empty()).checkpoint().head().size() >= 10);
+                    () -> createBackup("voter-3", Optional.empty())
+                                    .checkpoint()
+                                    .head()
+                                    .size()
+                            >= 10);
             nodes.stop("voter-3");
             nodes.append(10);
             Files.move(nodes.directory("voter-3"), temp.resolve("lost"));
-            LedgerBackup.RestoreResult restored = LedgerBackup.restore(temp.resolve("backup"), config("voter-3"), DEFAULT_OPTIONS);
+            LedgerBackup.RestoreResult restored =
+                    LedgerBackup.restore(temp.resolve("backup"), config("voter-3"), DEFAULT_OPTIONS);
             assertThat(restored.clustered()).isTrue();
             nodes.running().put("voter-3", LocalVoterGroup.start(config("voter-3")));
             nodes.awaitEqualHeads();
             VoterGroupFixture.await(
-                    "the keys of persons", () -> nodes.findSubjectKey("voter-3", "p-1").isPresent());
+                    "the keys of persons",
+                    () -> nodes.findSubjectKey("voter-3", "p-1").isPresent());
             assertThat(nodes.findSubjectKey("voter-3", "p-1")).contains(key);
         }
         // All other nodes are lost too.
         LedgerBackup.restore(
-                temp.resolve("backup"), config("alone"), new LedgerBackup.RestoreOptions(true, Optional.empty(), Optional.empty()));
+                temp.resolve("backup"),
+                config("alone"),
+                new LedgerBackup.RestoreOptions(true, Optional.empty(), Optional.empty()));
         try (LocalVoterGroup alone = LocalVoterGroup.start(config("alone"))) {
             assertThat(alone.ledger().head().size()).isGreaterThanOrEqualTo(10);
             SubjectKeyStore subjectKeys = alone.subjectKeys();

@@ -106,7 +106,8 @@ class BatchedEntryTest {
         }
     }
 
-    private static TransactionContext startTransaction(LedgerStateMachine machine, EntryProposal... proposals) throws IOException {
+    private static TransactionContext startTransaction(LedgerStateMachine machine, EntryProposal... proposals)
+            throws IOException {
         return machine.startTransaction(RaftClientRequest.newBuilder()
                 .setClientId(ClientId.randomId())
                 .setServerId(RaftPeerId.valueOf("voter-1"))
@@ -133,7 +134,9 @@ class BatchedEntryTest {
                 assertThat(crashed.lastApplied().index()).isNegative();
             }
             try (LogStore reopened = LogStore.open(store)) {
-                apply(machine(reopened), ids.stream().map(id -> proposal(id, TERM)).toArray(EntryProposal[]::new));
+                apply(
+                        machine(reopened),
+                        ids.stream().map(id -> proposal(id, TERM)).toArray(EntryProposal[]::new));
                 assertThat(reopened.leaves(0, 9)).extracting(leaf -> leaf.id()).containsExactlyElementsOf(ids);
                 assertThat(reopened.leaves(0, 9)).allMatch(leaf -> leaf.term() == TERM);
                 assertThat(reopened.lastApplied()).isEqualTo(new LogStore.RaftPosition(TERM, INDEX));

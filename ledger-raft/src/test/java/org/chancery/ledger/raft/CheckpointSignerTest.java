@@ -40,7 +40,8 @@ class CheckpointSignerTest {
     void open() {
         store = LogStore.open(directory.resolve("store"));
         LogSigningKeys key = LogSigningKeys.open(directory.resolve("log.p12"), "chancery.test/main");
-        signer = new CheckpointSigner(() -> key, store, directory.resolve("checkpoint"), countingClock(), checkpoint -> {});
+        signer = new CheckpointSigner(
+                () -> key, store, directory.resolve("checkpoint"), countingClock(), checkpoint -> {});
     }
 
     /** Counts signatures: each one reads the clock exactly once. */
@@ -69,7 +70,8 @@ class CheckpointSignerTest {
         for (int i = 0; i < LEAVES; i++) {
             append();
         }
-        VoterGroupFixture.await("a checkpoint of all leaves", () -> signer.latest().head().equals(store.head()));
+        VoterGroupFixture.await(
+                "a checkpoint of all leaves", () -> signer.latest().head().equals(store.head()));
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         assertThat(signed.get()).isLessThan(LEAVES);
         // One at startup, plus one per batch.
@@ -84,7 +86,8 @@ class CheckpointSignerTest {
         assertThat(signer.awaitCovering(2, 20_000).head()).isEqualTo(store.head());
         VoterGroupFixture.await(
                 "written",
-                () -> read(directory.resolve("checkpoint")).equals(signer.latest().note()));
+                () -> read(directory.resolve("checkpoint"))
+                        .equals(signer.latest().note()));
     }
 
     @Test
@@ -98,7 +101,8 @@ class CheckpointSignerTest {
     @Test
     void withoutAKeyItStartsAndSignsOnceThereIsOne() {
         AtomicReference<Optional<LogSigningKeys>> later = new AtomicReference<>(Optional.empty());
-        Supplier<LogSigningKeys> key = () -> later.get().orElseThrow(() -> new LedgerException.Unavailable("no key yet", null));
+        Supplier<LogSigningKeys> key =
+                () -> later.get().orElseThrow(() -> new LedgerException.Unavailable("no key yet", null));
         try (CheckpointSigner keyless =
                 new CheckpointSigner(key, store, directory.resolve("other"), countingClock(), checkpoint -> {})) {
             assertThatThrownBy(keyless::latest)

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.chancery.ledger.ClusterSetup;
-import org.chancery.ledger.PendingJoin;
-import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.SigningConfig;
+import org.chancery.ledger.LogKeyAdmin;
+import org.chancery.ledger.PendingJoin;
 import org.chancery.ledger.PortAllocator;
+import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterAdditionalSignatureIT {
 
     private static final String ORIGIN = "chancery.test/lines";
-    private static final SigningConfig WITH_SM2 = new SigningConfig(Set.of(SigningConfig.Algorithm.SM2), Optional.empty());
+    private static final SigningConfig WITH_SM2 =
+            new SigningConfig(Set.of(SigningConfig.Algorithm.SM2), Optional.empty());
     private static final List<String> FOUNDERS = List.of("voter-1", "voter-2", "voter-3");
 
     @TempDir
@@ -38,7 +39,8 @@ class ClusterAdditionalSignatureIT {
     void additionalKeyChangesOnAllNodesAndReachesAJoiningNode() throws IOException {
         LogKeyAdmin.Officer clerk = new LogKeyAdmin.Officer("clerk.test", temp.resolve("clerk.p12"));
         try (LedgerClusterFixture nodes = bootstrap(clerk)) {
-            Function<String, LedgerNodeConfig> config = node -> nodes.config(node).withSigning(WITH_SM2);
+            Function<String, LedgerNodeConfig> config =
+                    node -> nodes.config(node).withSigning(WITH_SM2);
             nodes.start(config, FOUNDERS.toArray(String[]::new));
             nodes.append(1);
             nodes.awaitEqualHeads();
@@ -81,11 +83,13 @@ class ClusterAdditionalSignatureIT {
         ClusterSetup.bootstrap(
                 ORIGIN,
                 FOUNDERS.stream()
-                        .map(node -> new ClusterSetup.NodeSpec(nodes.directory(node), "127.0.0.1", PortAllocator.next()))
+                        .map(node ->
+                                new ClusterSetup.NodeSpec(nodes.directory(node), "127.0.0.1", PortAllocator.next()))
                         .toList(),
                 WITH_SM2);
         for (String node : FOUNDERS) {
-            Files.writeString(nodes.directory(node).resolve("officers.vkey"), LogKeyAdmin.loadOrCreateOfficerKey(officer) + "\n");
+            Files.writeString(
+                    nodes.directory(node).resolve("officers.vkey"), LogKeyAdmin.loadOrCreateOfficerKey(officer) + "\n");
         }
         return nodes;
     }

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.PendingJoin;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LogKeyAdmin;
+import org.chancery.ledger.PendingJoin;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
@@ -28,10 +28,10 @@ import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.ReceiptVerifier;
-import org.chancery.ledger.verify.VerifierTrust;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.verify.VerifierTrust;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,14 +60,16 @@ class ClusterKeyRotationIT {
         officers = Stream.of("clerk.test", "auditor.test")
                 .map(name -> new LogKeyAdmin.Officer(name, temp.resolve(name + ".p12")))
                 .toList();
-        String file = LogKeyAdmin.loadOrCreateOfficerKey(officers.get(0)) + "\n" + LogKeyAdmin.loadOrCreateOfficerKey(officers.get(1)) + "\n";
+        String file = LogKeyAdmin.loadOrCreateOfficerKey(officers.get(0)) + "\n"
+                + LogKeyAdmin.loadOrCreateOfficerKey(officers.get(1)) + "\n";
         for (String node : List.of("voter-1", "voter-2", "voter-3")) {
             Files.writeString(nodes.directory(node).resolve("officers.vkey"), file);
         }
         nodes.start("voter-1", "voter-2", "voter-3");
         firstKey = nodes.get("voter-1").verifierKey();
         oldReceipt = receipt(
-                nodes.leader(), nodes.append(VoterGroupFixture.entry(UUID.randomUUID())).index());
+                nodes.leader(),
+                nodes.append(VoterGroupFixture.entry(UUID.randomUUID())).index());
     }
 
     @AfterEach
@@ -76,7 +78,8 @@ class ClusterKeyRotationIT {
     }
 
     private String receipt(String node, long index) {
-        VoterGroupFixture.await(node + " has it", () -> nodes.ledger(node).head().size() > index);
+        VoterGroupFixture.await(
+                node + " has it", () -> nodes.ledger(node).head().size() > index);
         return VoterGroupFixture.retry(() -> nodes.ledger(node).receipt(index)).text();
     }
 
@@ -130,8 +133,8 @@ class ClusterKeyRotationIT {
     void keyIsChangedOnOneNodeAndAllSignWithTheNewOne() throws MalformedTextException {
         String changing = standby();
         nodes.stop(changing);
-        LogKeyAdmin.ChangeResult change =
-                LogKeyAdmin.rotate(nodes.config(changing), new LogKeyAdmin.Reason.Routine(), officers.subList(0, 1), CLOCK);
+        LogKeyAdmin.ChangeResult change = LogKeyAdmin.rotate(
+                nodes.config(changing), new LogKeyAdmin.Reason.Routine(), officers.subList(0, 1), CLOCK);
         assertThat(change.key()).isNotEqualTo(firstKey);
         String[] running = nodes.running().keySet().toArray(String[]::new);
         awaitSigning(change.key(), running);
@@ -171,7 +174,8 @@ class ClusterKeyRotationIT {
 
         nodes.start(offline);
         nodes.running().keySet().forEach(this::awaitCompromiseInHistory);
-        LogKeyFiles.main(nodes.directory(offline)).writeHistory(beforeTheft); // simulates being partitioned while the others distributed the history
+        LogKeyFiles.main(nodes.directory(offline))
+                .writeHistory(beforeTheft); // simulates being partitioned while the others distributed the history
         awaitCompromiseInHistory(offline);
         assertThat(verify(oldReceipt, trust(present).withHistory(history(offline))))
                 .isInstanceOf(ReceiptVerdict.KeyRevoked.class);
@@ -232,7 +236,8 @@ class ClusterKeyRotationIT {
         nodes.stop(first);
         Instant since = CLOCK.instant().minusSeconds(3600).truncatedTo(ChronoUnit.MILLIS);
         VerifierKey stolen = VerifierKey.parse(firstKey);
-        KeyChangeAuthorization authorization = KeyChangeAuthorization.of(ORIGIN, nodes.directory(first).resolve("officers.vkey"), officers, 2);
+        KeyChangeAuthorization authorization =
+                KeyChangeAuthorization.of(ORIGIN, nodes.directory(first).resolve("officers.vkey"), officers, 2);
         nodes.append(authorization.entry(
                 List.of(new KeyEvent.Retired(stolen), new KeyEvent.Compromised(stolen, since)),
                 first,
@@ -241,7 +246,8 @@ class ClusterKeyRotationIT {
                 LogKeyCoordinator.NONE));
         String[] keyless = nodes.running().keySet().toArray(String[]::new);
         for (String node : keyless) {
-            VoterGroupFixture.await(node + " signs nothing", () -> nodes.get(node).signingKeys().isEmpty());
+            VoterGroupFixture.await(
+                    node + " signs nothing", () -> nodes.get(node).signingKeys().isEmpty());
         }
         nodes.start(first);
         String second = standby();
@@ -269,7 +275,8 @@ class ClusterKeyRotationIT {
 
     /** Appends key events authorised by both officers, without creating a receipt. */
     private long appendKeyEvents(KeyEvent... events) {
-        KeyChangeAuthorization authorization = KeyChangeAuthorization.of(ORIGIN, nodes.directory("voter-1").resolve("officers.vkey"), officers, 2);
+        KeyChangeAuthorization authorization =
+                KeyChangeAuthorization.of(ORIGIN, nodes.directory("voter-1").resolve("officers.vkey"), officers, 2);
         return nodes.append(authorization.entry(List.of(events), "voter-1", 1, CLOCK.instant(), LogKeyCoordinator.NONE))
                 .index();
     }
@@ -282,12 +289,15 @@ class ClusterKeyRotationIT {
         LogSigningKeys unused = distributeNextKey(nodes.running().keySet().toArray(String[]::new));
         long naming = appendKeyEvents(new KeyEvent.Added(unused.verifierKey(), VerifierKey.parse(firstKey)));
 
-        LogKeyAdmin.Reason theft = new LogKeyAdmin.Reason.Compromised(CLOCK.instant().minusSeconds(3600));
-        String key = LogKeyAdmin.rotate(nodes.config(offline), theft, officers, CLOCK).key();
+        LogKeyAdmin.Reason theft =
+                new LogKeyAdmin.Reason.Compromised(CLOCK.instant().minusSeconds(3600));
+        String key = LogKeyAdmin.rotate(nodes.config(offline), theft, officers, CLOCK)
+                .key();
         nodes.start(offline);
         awaitSigning(key, "voter-1", "voter-2", "voter-3");
 
-        LogStore store = nodes.get(offline).slot(offline).requireRunning().voter().store();
+        LogStore store =
+                nodes.get(offline).slot(offline).requireRunning().voter().store();
         String forged = ReceiptFactory.of(store, 0, unused.sign(store.head(), CLOCK.instant()))
                 .text();
         KeyHistory all = history(offline).merge(new KeyHistory(List.of(receipt(offline, naming))));
@@ -323,8 +333,10 @@ class ClusterKeyRotationIT {
         nodes.append(new LedgerEntry(UUID.randomUUID(), lookalike, new byte[0]));
         nodes.awaitEqualHeads();
         assertThat(LogKeyAdmin.history(nodes.directory("voter-2"))).hasValue(LogKeyAdmin.EMPTY_HISTORY);
-        long index = appendKeyEvents(new KeyEvent.Added(distributeNextKey().verifierKey(), VerifierKey.parse(firstKey)));
-        VoterGroupFixture.await("it has the entry", () -> nodes.ledger("voter-2").head().size() > index);
+        long index =
+                appendKeyEvents(new KeyEvent.Added(distributeNextKey().verifierKey(), VerifierKey.parse(firstKey)));
+        VoterGroupFixture.await(
+                "it has the entry", () -> nodes.ledger("voter-2").head().size() > index);
         assertThat(nodes.get("voter-2").signingKeys()).isEmpty();
         assertThat(LogKeyAdmin.history(nodes.directory("voter-2"))).isEmpty();
 
@@ -360,8 +372,8 @@ class ClusterKeyRotationIT {
     void compromisedNodeCannotSupplyItsOwnGroupKey() {
         nodes.stop("voter-1");
         VoterDirectory hostile = new VoterDirectory(nodes.directory("voter-1").resolve("voter-1"));
-        GroupKeyRing.rotate(
-                List.of(new GroupKeyRing.Member("voter-1", hostile, MemberKey.loadOrCreate(hostile.memberKey(), "voter-1"))));
+        GroupKeyRing.rotate(List.of(
+                new GroupKeyRing.Member("voter-1", hostile, MemberKey.loadOrCreate(hostile.memberKey(), "voter-1"))));
         nodes.start("voter-1");
 
         admit(nodes.join("voter-4"));
@@ -411,8 +423,8 @@ class ClusterKeyRotationIT {
     @Test
     void signatureAlgorithmsOfAClusterCannotChange() {
         nodes.stop("voter-1");
-        assertThatThrownBy(() ->
-                        LogKeyAdmin.addAlgorithm(nodes.config("voter-1"), SigningConfig.Algorithm.P256, officers.subList(0, 1), CLOCK))
+        assertThatThrownBy(() -> LogKeyAdmin.addAlgorithm(
+                        nodes.config("voter-1"), SigningConfig.Algorithm.P256, officers.subList(0, 1), CLOCK))
                 .hasMessageContaining("fixed when it is created");
     }
 }

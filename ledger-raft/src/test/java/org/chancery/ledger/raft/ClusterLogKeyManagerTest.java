@@ -38,7 +38,8 @@ class ClusterLogKeyManagerTest {
     void noKeySignsBetweenACompromiseAndItsSuccessor() {
         List<KeyEvent> theft = List.of(new Retired(first), new Compromised(first, Instant.EPOCH));
         assertThat(ClusterLogKeyManager.activeSuccessor(theft, first)).isEmpty();
-        assertThat(ClusterLogKeyManager.activeSuccessor(List.of(theft.get(0), theft.get(1), new Added(second, first)), first))
+        assertThat(ClusterLogKeyManager.activeSuccessor(
+                        List.of(theft.get(0), theft.get(1), new Added(second, first)), first))
                 .contains(second);
     }
 

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.PendingJoin;
-import org.chancery.ledger.Ledger;
-import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.ClusterMembership;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.PendingJoin;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
@@ -50,10 +50,12 @@ class ClusterSideLedgerIT {
     void sideLedgerIsOnAllNodesAndSharesTheMainLeader() {
         nodes.append(MembershipEntryFixture.entry(
                 SideLedgerService.ADDED,
-                VoterGroupFixture.retry(() -> nodes.ledger(nodes.leader()).sideLedgers().addLedgerFields(NAME))));
+                VoterGroupFixture.retry(
+                        () -> nodes.ledger(nodes.leader()).sideLedgers().addLedgerFields(NAME))));
         appendReadings(30);
         PendingJoin joining = nodes.join("voter-4");
-        nodes.append(MembershipEntryFixture.entry(MembershipEntryFixture.approvedChange(membership("voter-1"), membership("voter-2"), joining.change())));
+        nodes.append(MembershipEntryFixture.entry(
+                MembershipEntryFixture.approvedChange(membership("voter-1"), membership("voter-2"), joining.change())));
         assertThat(joining.await(Duration.ofSeconds(60))).isTrue();
         nodes.start("voter-4");
         awaitAll(30, 4);
@@ -67,14 +69,15 @@ class ClusterSideLedgerIT {
     void replacedNodeIsRejectedEvenWhileItVotesOnASideLedger() throws IOException {
         nodes.append(MembershipEntryFixture.entry(
                 SideLedgerService.ADDED,
-                VoterGroupFixture.retry(() -> nodes.ledger(nodes.leader()).sideLedgers().addLedgerFields(NAME))));
+                VoterGroupFixture.retry(
+                        () -> nodes.ledger(nodes.leader()).sideLedgers().addLedgerFields(NAME))));
         appendReadings(3);
         awaitAll(3, 3);
         String leader = nodes.leader();
         String replaced = leader.equals("voter-3") ? "voter-2" : "voter-3";
         PendingJoin joining = nodes.join("voter-4");
-        nodes.append(MembershipEntryFixture.entry(
-                MembershipEntryFixture.approvedChange(membership("voter-1"), membership("voter-2"), joining.change(), "remove " + replaced)));
+        nodes.append(MembershipEntryFixture.entry(MembershipEntryFixture.approvedChange(
+                membership("voter-1"), membership("voter-2"), joining.change(), "remove " + replaced)));
         assertThat(joining.await(Duration.ofSeconds(60))).isTrue();
         VoterDirectory successor = new VoterDirectory(nodes.directory("voter-4").resolve("voter-4"));
         successor.create();
@@ -134,7 +137,8 @@ class ClusterSideLedgerIT {
                 .toList();
         VoterGroupFixture.await("somebody to take them", () -> {
             try {
-                Ledger side = nodes.ledger(nodes.leader()).sideLedgers().ledger(NAME).orElseThrow();
+                Ledger side =
+                        nodes.ledger(nodes.leader()).sideLedgers().ledger(NAME).orElseThrow();
                 return side.append(readings, side.writableTerm().orElse(0L)).size() == count;
             } catch (LedgerException | NoSuchElementException notYet) {
                 return false;

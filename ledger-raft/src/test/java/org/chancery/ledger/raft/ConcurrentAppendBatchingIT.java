@@ -52,8 +52,8 @@ class ConcurrentAppendBatchingIT {
             VoterGroupFixture.awaitEqualHeads(group);
             long leaves = group.ledger().head().size();
             long entries = lastAppliedIndex(group) - before;
-            System.out.println("ConcurrentAppendBatchingIT: " + leaves + " leaves in " + entries + " Raft entries, refused "
-                    + rejected.size() + ", unknown " + unknown.size());
+            System.out.println("ConcurrentAppendBatchingIT: " + leaves + " leaves in " + entries
+                    + " Raft entries, refused " + rejected.size() + ", unknown " + unknown.size());
             assertThat(entries).as("entries are shared").isLessThan(leaves);
             assertThat(acknowledged).isNotEmpty();
             assertThat(acknowledged.values()).doesNotHaveDuplicates();
@@ -68,7 +68,12 @@ class ConcurrentAppendBatchingIT {
     }
 
     private static long lastAppliedIndex(LocalVoterGroup group) {
-        return group.slot("voter-1").requireRunning().voter().store().lastApplied().index();
+        return group.slot("voter-1")
+                .requireRunning()
+                .voter()
+                .store()
+                .lastApplied()
+                .index();
     }
 
     /** An interrupt cancels only the current append, not the next one. */
@@ -78,7 +83,9 @@ class ConcurrentAppendBatchingIT {
             try {
                 acknowledged.put(
                         id,
-                        ledger.append(VoterGroupFixture.entry(id), ledger.writableTerm().orElse(0L))
+                        ledger.append(
+                                        VoterGroupFixture.entry(id),
+                                        ledger.writableTerm().orElse(0L))
                                 .index());
             } catch (LedgerException.UnknownOutcome e) {
                 unknown.add(id);

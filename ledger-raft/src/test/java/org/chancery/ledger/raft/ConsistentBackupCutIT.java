@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.chancery.ledger.SideLedgerAnchor;
+import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerBackup;
 import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
@@ -61,7 +61,8 @@ class ConsistentBackupCutIT {
         try {
             for (int i = 0; i < 2; i++) {
                 long acknowledged = east.head().size();
-                assertThat(createBackup("backup", BackupSource.TIMEOUT).skippedEntries()).isZero();
+                assertThat(createBackup("backup", BackupSource.TIMEOUT).skippedEntries())
+                        .isZero();
                 List<Long> sizes = restore("backup", "busy-" + i);
                 long rounds = sizes.get(0) - 2;
                 assertThat(sizes.get(1)).isBetween(rounds, rounds + 1).isGreaterThanOrEqualTo(acknowledged);
@@ -76,20 +77,28 @@ class ConsistentBackupCutIT {
     /** Each entry depends on the previous one. For the first, this is implicit, as after a reservation. */
     private void appendChain() {
         long sent = VoterGroupFixture.appendWithRetry(east).index();
-        append(west, MembershipEntryFixture.entry("message-received", Map.of("shard", "east", "entry", sent, "hash", "h")));
-        append(main, MembershipEntryFixture.entry(SideLedgerAnchor.TYPE, new SideLedgerAnchor("chancery.test/west", west.head(), List.of()).toFields()));
+        append(
+                west,
+                MembershipEntryFixture.entry("message-received", Map.of("shard", "east", "entry", sent, "hash", "h")));
+        append(
+                main,
+                MembershipEntryFixture.entry(
+                        SideLedgerAnchor.TYPE,
+                        new SideLedgerAnchor("chancery.test/west", west.head(), List.of()).toFields()));
     }
 
     private void assertCutWithoutQuorum(LocalVoterGroup group) {
         long rounds = west.head().size();
         VoterGroupFixture.appendWithRetry(east);
-        assertThat(createBackup("backup", BackupSource.TIMEOUT).keysUnconfirmed()).isFalse();
+        assertThat(createBackup("backup", BackupSource.TIMEOUT).keysUnconfirmed())
+                .isFalse();
         VoterGroupFixture.appendWithRetry(east, 2);
         List.of("voter-1", "voter-2", "voter-3").forEach(group::stop);
         group.start("voter-1");
         List.of("voter-2", "voter-3").forEach(group::stop); // they restart with voter-1 if its port was taken meanwhile
 
-        assertThat(createBackup("backup", Duration.ofMillis(200)).skippedEntries()).isEqualTo(2);
+        assertThat(createBackup("backup", Duration.ofMillis(200)).skippedEntries())
+                .isEqualTo(2);
         assertThat(restore("backup", "added-to")).containsExactly(rounds + 2, rounds + 1, rounds);
         LedgerBackup.BackupResult first = createBackup("new", Duration.ofMillis(200));
         assertThat(first.skippedEntries()).isEqualTo(3);
@@ -104,11 +113,16 @@ class ConsistentBackupCutIT {
 
     /** Restores the backup and returns the sizes of main, east and west. */
     private List<Long> restore(String backup, String into) {
-        LedgerBackup.restore(temp.resolve(backup), config(into), new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty()));
+        LedgerBackup.restore(
+                temp.resolve(backup),
+                config(into),
+                new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty()));
         VoterDirectory voter = new VoterDirectory(temp.resolve(into).resolve("voter-1"));
         List<Long> sizes = new ArrayList<>();
-        for (Path directory :
-                List.of(voter.store(), new SideLedgerDirectory(voter, "east").store(), new SideLedgerDirectory(voter, "west").store())) {
+        for (Path directory : List.of(
+                voter.store(),
+                new SideLedgerDirectory(voter, "east").store(),
+                new SideLedgerDirectory(voter, "west").store())) {
             try (LogStore store = LogStore.open(directory)) {
                 sizes.add(store.size());
             }
@@ -117,7 +131,8 @@ class ConsistentBackupCutIT {
     }
 
     private LedgerNodeConfig config(String directory) {
-        return new LedgerNodeConfig("chancery.test/main", temp.resolve(directory), List.of(0, 0, 0), Duration.ofSeconds(4), 0);
+        return new LedgerNodeConfig(
+                "chancery.test/main", temp.resolve(directory), List.of(0, 0, 0), Duration.ofSeconds(4), 0);
     }
 
     private static void append(Ledger ledger, LedgerEntry entry) {

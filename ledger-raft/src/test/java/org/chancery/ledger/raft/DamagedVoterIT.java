@@ -37,7 +37,8 @@ class DamagedVoterIT {
         corrupted[500] ^= 1;
         Files.write(segment, corrupted);
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
-            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index()).isEqualTo(40);
+            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index())
+                    .isEqualTo(40);
             Peer out = group.ledger().status().peers().getLast();
             assertThat(out.role()).isEqualTo(Role.UNREACHABLE);
             assertThat(out.failure().orElseThrow())
@@ -52,7 +53,8 @@ class DamagedVoterIT {
 
     private Path ledgerSegment(String voter) throws IOException {
         Path current = VoterLauncher.logDirectory(
-                new VoterDirectory(data.resolve(voter)), new RaftMembership("chancery.test/main", List.of()).ledgerGroup());
+                new VoterDirectory(data.resolve(voter)),
+                new RaftMembership("chancery.test/main", List.of()).ledgerGroup());
         try (Stream<Path> files = Files.list(current)) {
             return files.filter(file -> file.getFileName().toString().startsWith("log_"))
                     .min(Comparator.naturalOrder())
@@ -73,7 +75,8 @@ class DamagedVoterIT {
                     .contains("voter-2")
                     .contains("at byte")
                     .contains("move the directory");
-            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index()).isEqualTo(300);
+            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index())
+                    .isEqualTo(300);
             assertThatThrownBy(() -> group.start("voter-2")).isInstanceOf(LedgerException.DamagedStore.class);
 
             Files.move(data.resolve("voter-2/store"), data.resolve("damaged-store"));

@@ -14,16 +14,16 @@ import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.chancery.ledger.ClusterMembership;
+import org.chancery.ledger.ClusterMembership.Node;
 import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.NodeRole;
-import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.ClusterMembership;
-import org.chancery.ledger.ClusterMembership.Node;
-import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.SignedApproval;
+import org.chancery.ledger.SigningConfig;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +46,8 @@ class DefaultClusterMembershipTest {
             GroupTopology topology = GroupTopology.of(config);
             GroupKeyManager keys = new GroupKeyManager(config, topology.localVoters(), topology.nodes());
             ClusterNodeRegistry nodes = topology.nodes().orElseThrow();
-            return new Member(new DefaultClusterMembership(nodes, topology.localVoters().getFirst(), keys), nodes, keys);
+            return new Member(
+                    new DefaultClusterMembership(nodes, topology.localVoters().getFirst(), keys), nodes, keys);
         }
 
         List<String> ids() {
@@ -66,7 +67,8 @@ class DefaultClusterMembershipTest {
         }
         ClusterSetup.bootstrap(ORIGIN, topology, SigningConfig.ED25519_ONLY);
         topology.forEach(spec -> members.add(Member.of(spec.data())));
-        newcomer = ClusterSetup.join(temp.resolve("node-4"), ClusterFile.pathIn(temp.resolve("node-1")), "127.0.0.1", 7_004)
+        newcomer = ClusterSetup.join(
+                        temp.resolve("node-4"), ClusterFile.pathIn(temp.resolve("node-1")), "127.0.0.1", 7_004)
                 .change();
     }
 
@@ -163,8 +165,12 @@ class DefaultClusterMembershipTest {
         MembershipChange change = new MembershipChange(0, List.of(newcomer));
         SignedApproval proposed = membershipOf(1).propose(change, "p-1");
         SignedApproval confirmed = membershipOf(1).confirm(change, proposed, "p-2");
-        applyToAll(membershipOf(1).transitionFields(change, proposed, new SignedApproval(confirmed.by(), "voter-2", confirmed.signature())));
-        applyToAll(membershipOf(1).transitionFields(change, proposed, new SignedApproval(confirmed.by(), "voter-4", confirmed.signature())));
+        applyToAll(membershipOf(1)
+                .transitionFields(
+                        change, proposed, new SignedApproval(confirmed.by(), "voter-2", confirmed.signature())));
+        applyToAll(membershipOf(1)
+                .transitionFields(
+                        change, proposed, new SignedApproval(confirmed.by(), "voter-4", confirmed.signature())));
         assertUnchanged();
     }
 
@@ -216,7 +222,8 @@ class DefaultClusterMembershipTest {
     /** A leader could omit the new key so that the removed node can still decrypt new records. */
     @Test
     void removalRequiresANewGroupKey() {
-        Map<String, Object> fields = new TreeMap<>(MembershipEntryFixture.approvedChange(membershipOf(1), membershipOf(2), "remove voter-3"));
+        Map<String, Object> fields = new TreeMap<>(
+                MembershipEntryFixture.approvedChange(membershipOf(1), membershipOf(2), "remove voter-3"));
         fields.remove("keys");
         applyToAll(fields);
         fields.put("keys", Map.of("voter-1", "AAAA"));
@@ -227,7 +234,8 @@ class DefaultClusterMembershipTest {
     /** Such a change would otherwise crash every node that applies it, on every start. */
     @Test
     void changeWithUnreadableKeysIsNotApplied() {
-        Map<String, Object> fields = new TreeMap<>(MembershipEntryFixture.approvedChange(membershipOf(1), membershipOf(2), "remove voter-3"));
+        Map<String, Object> fields = new TreeMap<>(
+                MembershipEntryFixture.approvedChange(membershipOf(1), membershipOf(2), "remove voter-3"));
         for (String key : List.of("no Base64!", "AAAA", "")) {
             fields.put("keys", Map.of("voter-1", key, "voter-2", key));
             applyToAll(fields);
@@ -250,8 +258,8 @@ class DefaultClusterMembershipTest {
     @Test
     void newNodeAdmitsItsPredecessorUntilItVotes() {
         applyToAll(MembershipEntryFixture.approvedChange(membershipOf(1), membershipOf(2), newcomer, "remove voter-3"));
-        ClusterNodeRegistry newNodeView =
-                new ClusterNodeRegistry(temp.resolve("node-4"), members.get(0).nodes().current());
+        ClusterNodeRegistry newNodeView = new ClusterNodeRegistry(
+                temp.resolve("node-4"), members.get(0).nodes().current());
         assertThat(newNodeView.trustedCertificates()).hasSize(4);
         newNodeView.setVoters(Set.of("voter-1", "voter-2", "voter-4"));
         assertThat(newNodeView.trustedCertificates()).hasSize(3);
@@ -261,7 +269,8 @@ class DefaultClusterMembershipTest {
     @Test
     void replacedMemberIsNotAdmittedByARestartedNode() {
         applyToAll(MembershipEntryFixture.approvedChange(membershipOf(1), membershipOf(2), newcomer, "remove voter-3"));
-        assertThat(Member.of(temp.resolve("node-2")).nodes().trustedCertificates()).hasSize(3);
+        assertThat(Member.of(temp.resolve("node-2")).nodes().trustedCertificates())
+                .hasSize(3);
     }
 
     /** A compromised leader can change the Raft configuration without approval. The other voters then stop. */

@@ -72,7 +72,8 @@ class FastFailoverDetectorIT {
         TimeUnit.MILLISECONDS.sleep(2 * NEVER.min().toMillis());
 
         assertThat(nodes.running().values())
-                .allMatch(node -> node.ledger().messaging().orElseThrow().leader().equals(Optional.of(FIRST)));
+                .allMatch(
+                        node -> node.ledger().messaging().orElseThrow().leader().equals(Optional.of(FIRST)));
     }
 
     @Test
@@ -88,7 +89,8 @@ class FastFailoverDetectorIT {
     private void start() {
         nodes.start(FIRST, "voter-2", "voter-3");
         nodes.ledger(FIRST).messaging().orElseThrow().setLeaderEligible(true);
-        VoterGroupFixture.await("the first one is given the lead", () -> nodes.leader().equals(FIRST));
+        VoterGroupFixture.await(
+                "the first one is given the lead", () -> nodes.leader().equals(FIRST));
         VoterGroupFixture.createKeyWithRetry(nodes.get(FIRST).subjectKeys(), "p-1");
         VoterGroupFixture.await(
                 "all have the key",

@@ -87,7 +87,8 @@ class FullDiskIT {
                         .anyMatch(peer -> peer.failure()
                                 .filter(reason -> reason.contains("is suspended"))
                                 .isPresent()));
-        VoterGroupFixture.await("its voter is stopped", () -> exhausted.slot(first).running().isEmpty());
+        VoterGroupFixture.await(
+                "its voter is stopped", () -> exhausted.slot(first).running().isEmpty());
         assertThatThrownBy(() -> exhausted.ledger().head())
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining("until its disk has space");
@@ -105,8 +106,7 @@ class FullDiskIT {
         VoterGroupFixture.await( // until then, leadership moves to any node that has not noticed yet
                 "each knows that it has no room",
                 () -> free.keySet().stream()
-                        .noneMatch(
-                                node -> nodes.get(node).slot(node).rpc().isReady()));
+                        .noneMatch(node -> nodes.get(node).slot(node).rpc().isReady()));
         nodes.append(20);
         awaitEqualHeads(20);
     }

@@ -25,7 +25,8 @@ class GroupKeyRingTest {
 
     @Test
     void everyMemberDecryptsWhatAnotherEncrypted() {
-        byte[] encrypted = new AesGcmGroupCipher(GroupKeyRing.distribute(members("a", "b", "c"), false)).encrypt(RECORD, PLAIN);
+        byte[] encrypted =
+                new AesGcmGroupCipher(GroupKeyRing.distribute(members("a", "b", "c"), false)).encrypt(RECORD, PLAIN);
         assertThat(new AesGcmGroupCipher(GroupKeyRing.distribute(members("c"), true)).decrypt(RECORD, encrypted))
                 .isEqualTo(PLAIN);
     }
@@ -34,7 +35,8 @@ class GroupKeyRingTest {
     void alteredPartOrAnotherRecordIsRejected() {
         AesGcmGroupCipher cipher = new AesGcmGroupCipher(GroupKeyRing.distribute(members("a"), false));
         byte[] encrypted = cipher.encrypt(RECORD, PLAIN);
-        assertThatThrownBy(() -> cipher.decrypt(UUID.randomUUID(), encrypted)).isInstanceOf(LedgerException.Unreadable.class);
+        assertThatThrownBy(() -> cipher.decrypt(UUID.randomUUID(), encrypted))
+                .isInstanceOf(LedgerException.Unreadable.class);
         for (int i = 0; i < encrypted.length; i++) {
             byte[] altered = encrypted.clone();
             altered[i] ^= 1;
@@ -68,7 +70,8 @@ class GroupKeyRingTest {
         MemberKey.replace(members.getLast().directory().memberKey(), "b");
         byte[] fresh = new AesGcmGroupCipher(GroupKeyRing.rotate(members("a", "b"))).encrypt(RECORD, PLAIN);
 
-        GroupKeyRing.Member thief = new GroupKeyRing.Member("b", stolen, MemberKey.loadOrCreate(stolen.memberKey(), "b"));
+        GroupKeyRing.Member thief =
+                new GroupKeyRing.Member("b", stolen, MemberKey.loadOrCreate(stolen.memberKey(), "b"));
         AesGcmGroupCipher before = new AesGcmGroupCipher(GroupKeyRing.distribute(List.of(thief), true));
         assertThat(before.decrypt(RECORD, old)).isEqualTo(PLAIN);
         assertThatThrownBy(() -> before.decrypt(RECORD, fresh)).isInstanceOf(LedgerException.Unreadable.class);
@@ -93,7 +96,8 @@ class GroupKeyRingTest {
 
     @Test
     void keysAreRewrappedForAMemberThatLostItsDirectory() throws IOException {
-        byte[] encrypted = new AesGcmGroupCipher(GroupKeyRing.distribute(members("a", "b"), false)).encrypt(RECORD, PLAIN);
+        byte[] encrypted =
+                new AesGcmGroupCipher(GroupKeyRing.distribute(members("a", "b"), false)).encrypt(RECORD, PLAIN);
         try (Stream<Path> keys = Files.list(data.resolve("a/keys"))) {
             for (Path key : keys.toList()) {
                 Files.delete(key);
@@ -144,7 +148,8 @@ class GroupKeyRingTest {
                 Files.delete(file);
             }
             GroupKeyRing.distribute(members, true);
-            assertThat(new AesGcmGroupCipher(GroupKeyRing.distribute(members.subList(0, 1), true)).decrypt(RECORD, encrypted))
+            assertThat(new AesGcmGroupCipher(GroupKeyRing.distribute(members.subList(0, 1), true))
+                            .decrypt(RECORD, encrypted))
                     .as("byte " + at)
                     .isEqualTo(PLAIN);
         }

@@ -15,10 +15,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.chancery.ledger.AppendResult;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.GroupCipher.Rotation;
 import org.chancery.ledger.Leaf;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.testkit.Suite;
@@ -42,7 +42,8 @@ class GroupKeyRotationIT {
     private static AppendResult appendEncrypted(LocalVoterGroup group) {
         UUID id = UUID.randomUUID();
         byte[] encrypted = group.ledger().cipher().encrypt(id, PLAIN);
-        LedgerEntry entry = new LedgerEntry(id, ("{\"id\":\"" + id + "\"}").getBytes(StandardCharsets.UTF_8), encrypted);
+        LedgerEntry entry =
+                new LedgerEntry(id, ("{\"id\":\"" + id + "\"}").getBytes(StandardCharsets.UTF_8), encrypted);
         return VoterGroupFixture.retry(
                 () -> group.ledger().append(entry, group.ledger().writableTerm().orElse(0L)));
     }

@@ -24,8 +24,10 @@ class JoinResponsesTest {
     @Test
     void singleMemberCannotAddAnAdministrator() {
         assertThat(responses(Map.of("voter-1", FORGED)).agreedFiles(3)).isEmpty();
-        assertThat(responses(Map.of("voter-1", FORGED, "voter-2", GENUINE)).agreedFiles(3)).isEmpty();
-        JoinResponses majority = responses(Map.of("voter-1", FORGED, "voter-2", GENUINE, "voter-3", files("[\"admin\"]")));
+        assertThat(responses(Map.of("voter-1", FORGED, "voter-2", GENUINE)).agreedFiles(3))
+                .isEmpty();
+        JoinResponses majority =
+                responses(Map.of("voter-1", FORGED, "voter-2", GENUINE, "voter-3", files("[\"admin\"]")));
         assertThat(majority.agreedFiles(3).orElseThrow().get("accounts.json")).isEqualTo(GENUINE.get("accounts.json"));
         assertThat(majority.describeDifferences()).isEqualTo("accounts.json (voter-1 / voter-2, voter-3)");
     }
@@ -59,7 +61,8 @@ class JoinResponsesTest {
 
     @Test
     void renewingNodeTrustsItsOnlyPeer() {
-        assertThat(responses(Map.of("voter-1", GENUINE)).agreedFiles(1).orElseThrow()).containsAllEntriesOf(GENUINE);
+        assertThat(responses(Map.of("voter-1", GENUINE)).agreedFiles(1).orElseThrow())
+                .containsAllEntriesOf(GENUINE);
         assertThat(responses(Map.of()).agreedFiles(1)).isEmpty();
     }
 }

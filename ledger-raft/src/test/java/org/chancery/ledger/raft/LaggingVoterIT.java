@@ -10,8 +10,8 @@ import java.util.List;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.Receipt;
-import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +27,8 @@ class LaggingVoterIT {
 
     @Test
     void reportsNoCheckpointBeyondItsOwnStore() throws Exception {
-        LedgerNodeConfig config = new LedgerNodeConfig("chancery.test/main", data, List.of(0, 0, 0), Duration.ofSeconds(4), 1);
+        LedgerNodeConfig config =
+                new LedgerNodeConfig("chancery.test/main", data, List.of(0, 0, 0), Duration.ofSeconds(4), 1);
         try (LocalVoterGroup group = LocalVoterGroup.start(config, RaftSettings.DEFAULT, Clock.systemUTC())) {
             VoterGroupFixture.appendWithRetry(group.ledger());
             VoterGroupFixture.awaitEqualHeads(group);

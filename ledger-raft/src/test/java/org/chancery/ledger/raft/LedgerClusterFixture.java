@@ -12,14 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
-import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.AppendResult;
-import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.PendingJoin;
+import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.SigningConfig;
+import org.chancery.ledger.PendingJoin;
 import org.chancery.ledger.PortAllocator;
+import org.chancery.ledger.SigningConfig;
 
 /** In-process cluster nodes, named {@code voter-1} onwards, each with its own directory. */
 final class LedgerClusterFixture implements AutoCloseable {
@@ -52,7 +52,8 @@ final class LedgerClusterFixture implements AutoCloseable {
 
     /** Prepares an additional node. The membership change must still be approved. */
     PendingJoin join(String node) {
-        return ClusterSetup.join(directory(node), ClusterFile.pathIn(directory("voter-1")), "127.0.0.1", PortAllocator.next());
+        return ClusterSetup.join(
+                directory(node), ClusterFile.pathIn(directory("voter-1")), "127.0.0.1", PortAllocator.next());
     }
 
     Path directory(String node) {

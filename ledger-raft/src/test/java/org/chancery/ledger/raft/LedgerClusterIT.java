@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.AppendResult;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.LedgerStatus.Role;
-import org.chancery.ledger.ClusterMessaging;
-import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
@@ -76,7 +76,8 @@ class LedgerClusterIT {
         Ledger ledger = nodes.get(second).ledger();
         assertThat(ledger.find(written.id())).contains(written);
         assertThat(nodes.findSubjectKey(second, "p-1")).contains(key);
-        nodes.append(120); // triggers a snapshot, so the entries that the stopped node lacks are purged from the Raft log
+        nodes.append(
+                120); // triggers a snapshot, so the entries that the stopped node lacks are purged from the Raft log
         VoterGroupFixture.createKeyWithRetry(nodes.get(second).subjectKeys(), "p-2");
 
         nodes.start(first);
@@ -95,7 +96,8 @@ class LedgerClusterIT {
                 .containsOnly(nodes.get("voter-1").verifierKey());
         UUID record = UUID.randomUUID();
         byte[] encrypted = nodes.get("voter-1").ledger().cipher().encrypt(record, new byte[] {1, 2, 3});
-        assertThat(nodes.get("voter-3").ledger().cipher().decrypt(record, encrypted)).containsExactly(1, 2, 3);
+        assertThat(nodes.get("voter-3").ledger().cipher().decrypt(record, encrypted))
+                .containsExactly(1, 2, 3);
     }
 
     @Test
@@ -106,7 +108,8 @@ class LedgerClusterIT {
         for (LocalVoterGroup node : nodes.running().values()) {
             Ledger ledger = node.ledger();
             ClusterMessaging members = ledger.messaging().orElseThrow();
-            VoterGroupFixture.await(members.self() + " sees all", () -> showsAllPeersInSync(ledger.status(), nodes.leader()));
+            VoterGroupFixture.await(
+                    members.self() + " sees all", () -> showsAllPeersInSync(ledger.status(), nodes.leader()));
             members.registerHandler(
                     "hearing",
                     request -> (members.self() + " heard " + new String(request, StandardCharsets.UTF_8))
@@ -163,7 +166,9 @@ class LedgerClusterIT {
     @Test
     void directoryOfTheWrongKindIsRejected() throws IOException {
         assertThatThrownBy(() -> ClusterSetup.bootstrap(
-                        ORIGIN, List.of(new ClusterSetup.NodeSpec(nodes.directory("voter-1"), "127.0.0.1", 1)), SigningConfig.ED25519_ONLY))
+                        ORIGIN,
+                        List.of(new ClusterSetup.NodeSpec(nodes.directory("voter-1"), "127.0.0.1", 1)),
+                        SigningConfig.ED25519_ONLY))
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining("already holds a voter");
         assertThatThrownBy(() -> LocalVoterGroup.start(new LedgerNodeConfig(

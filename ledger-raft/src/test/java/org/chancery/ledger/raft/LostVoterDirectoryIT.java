@@ -55,7 +55,8 @@ class LostVoterDirectoryIT {
             group.stop("voter-2");
             VoterGroupFixture.appendWithRetry(group.ledger());
             assertThat(group.subjectKeys().find("p-1")).contains(key);
-            assertThat(VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "p-2")).isNotEmpty();
+            assertThat(VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "p-2"))
+                    .isNotEmpty();
         }
     }
 
@@ -76,7 +77,8 @@ class LostVoterDirectoryIT {
             VoterGroupFixture.awaitEqualKeys(group);
             group.stop("voter-2");
             VoterGroupFixture.appendWithRetry(group.ledger());
-            assertThat(VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "p-1")).isNotEmpty();
+            assertThat(VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "p-1"))
+                    .isNotEmpty();
         }
     }
 
@@ -120,7 +122,8 @@ class LostVoterDirectoryIT {
         }
         Files.move(data.resolve("voter-1"), data.resolve("lost-voter-1"));
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 20)) {
-            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index()).isEqualTo(60);
+            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index())
+                    .isEqualTo(60);
             VoterGroupFixture.awaitEqualHeads(group);
         }
     }
@@ -136,7 +139,8 @@ class LostVoterDirectoryIT {
             VoterGroupFixture.appendWithRetry(group.ledger());
             VoterGroupFixture.awaitEqualHeads(group);
             group.stop("voter-2");
-            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index()).isEqualTo(31);
+            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index())
+                    .isEqualTo(31);
         }
     }
 
@@ -150,7 +154,8 @@ class LostVoterDirectoryIT {
             Files.move(data.resolve("voter-" + voter + "/raft"), data.resolve("lost-raft-" + voter));
         }
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 20)) {
-            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index()).isEqualTo(30);
+            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index())
+                    .isEqualTo(30);
             VoterGroupFixture.awaitEqualHeads(group);
         }
     }

@@ -62,7 +62,9 @@ class MemberTlsIT {
             assertThatThrownBy(() -> fetchSubjectKeys(group, MemberTls.parameters(outsider, () -> members)))
                     .as("with a certificate of its own making")
                     .isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> fetchSubjectKeys(group, null)).as("without TLS").isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> fetchSubjectKeys(group, null))
+                    .as("without TLS")
+                    .isInstanceOf(IOException.class);
             VoterGroupFixture.await("a member still is", () -> responseContains(group, member, expected));
         } finally {
             log.detachAppender(logEvents);
@@ -85,7 +87,8 @@ class MemberTlsIT {
             VoterGroupFixture.await(
                     "a member is answered",
                     () -> responseContains(group, member, new String(key, StandardCharsets.ISO_8859_1)));
-            RaftMembership membership = group.slot("voter-2").requireRunning().voter().membership();
+            RaftMembership membership =
+                    group.slot("voter-2").requireRunning().voter().membership();
             RaftProperties longTimeout = new RaftProperties();
             RaftClientConfigKeys.Rpc.setRequestTimeout(longTimeout, TimeDuration.ONE_MINUTE);
             try (RaftClient client = client(membership, member, longTimeout)) {
@@ -149,7 +152,8 @@ class MemberTlsIT {
     private static String fetchSubjectKeys(LocalVoterGroup group, Parameters tls) throws IOException {
         ByteString wholeTable = ByteString.copyFrom(
                 ByteBuffer.allocate(SubjectKeyTransfer.REQUEST_BYTES).putLong(0, -1));
-        RaftMembership membership = group.slot("voter-2").requireRunning().voter().membership();
+        RaftMembership membership =
+                group.slot("voter-2").requireRunning().voter().membership();
         try (RaftClient client = client(membership, tls, new RaftProperties())) {
             RaftClientReply reply =
                     client.io().sendStaleRead(Message.valueOf(wholeTable), 0, RaftPeerId.valueOf("voter-2"));

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.MembershipChange;
-import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.SignedApproval;
 
 /** Builds ledger entries for membership changes and other single transitions. */
@@ -48,7 +48,8 @@ final class MembershipEntryFixture {
                 map.entrySet().stream()
                         .map(member -> json(member.getKey()) + ":" + json(member.getValue()))
                         .collect(Collectors.joining(",", "{", "}"));
-            case List<?> list -> list.stream().map(MembershipEntryFixture::json).collect(Collectors.joining(",", "[", "]"));
+            case List<?> list ->
+                list.stream().map(MembershipEntryFixture::json).collect(Collectors.joining(",", "[", "]"));
             case Long number -> number.toString();
             case Boolean flag -> flag.toString();
             default -> '"' + value.toString().replace("\n", "\\n") + '"';

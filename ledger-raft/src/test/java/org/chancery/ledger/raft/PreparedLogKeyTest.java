@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 class PreparedLogKeyTest {
 
     private static final String ORIGIN = "chancery.test/main";
-    private static final LogKeyAdmin.KeySlot KEY_SLOT = new LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm.P256);
+    private static final LogKeyAdmin.KeySlot KEY_SLOT =
+            new LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm.P256);
     private static final LogKeyAdmin.Reason ROUTINE = new LogKeyAdmin.Reason.Routine();
     private static final LogKeyAdmin.Reason LOST = new LogKeyAdmin.Reason.Lost();
 
@@ -56,7 +57,8 @@ class PreparedLogKeyTest {
 
     private PreparedLogKey prepareFileKey(LogKeyAdmin.Reason reason) {
         SigningConfig signing = new SigningConfig(Set.of(SigningConfig.Algorithm.P256), Optional.empty());
-        return PreparedLogKey.of(LedgerNodeConfig.singleMachine(ORIGIN, data).withSigning(signing), KEY_SLOT, reason, voter);
+        return PreparedLogKey.of(
+                LedgerNodeConfig.singleMachine(ORIGIN, data).withSigning(signing), KEY_SLOT, reason, voter);
     }
 
     @Test
@@ -144,7 +146,8 @@ class PreparedLogKeyTest {
                 .hasMessageContaining("key change is incomplete")
                 .hasMessageContaining("repeat the same ./chancery keys");
         main.writeHistory(historyWith(second, new KeyEvent.Added(second.verifierKey(), second.verifierKey())));
-        assertThatThrownBy(() -> LogKeyRotation.requireAnnounced(data)).hasMessageContaining("key change is incomplete");
+        assertThatThrownBy(() -> LogKeyRotation.requireAnnounced(data))
+                .hasMessageContaining("key change is incomplete");
         main.writeHistory(historyWith(second, new KeyEvent.Added(second.verifierKey(), first.verifierKey())));
         LogKeyRotation.requireAnnounced(data);
         main.finish(next, List.of(voter));
@@ -158,13 +161,15 @@ class PreparedLogKeyTest {
         LogSigningKeys first = LogSigningKeys.open(voter.logKey("log.p12"), ORIGIN);
         Files.writeString(data.resolve("log.vkey"), first.verifierKey().text() + "\n");
         LogKeyFiles.PendingKey next = main.writePending(voter, main.newFileName(), main.currentKey());
-        VerifierKey second = LogSigningKeys.open(voter.logKey(next.file()), ORIGIN).verifierKey();
+        VerifierKey second =
+                LogSigningKeys.open(voter.logKey(next.file()), ORIGIN).verifierKey();
         Path policy = Files.writeString(
                 data.resolve("witnesses.policy"), "log " + first.verifierKey().text() + "\nquorum none\n");
         Path obstacle = Files.createDirectories(data.resolve("witnesses.policy.new/x"));
         assertThatThrownBy(() -> main.activate(next, second)).isInstanceOf(UncheckedIOException.class);
         assertThat(main.isInUse(next)).isTrue();
-        assertThatThrownBy(() -> LogKeyRotation.requireAnnounced(data)).hasMessageContaining("key change is incomplete");
+        assertThatThrownBy(() -> LogKeyRotation.requireAnnounced(data))
+                .hasMessageContaining("key change is incomplete");
         Files.delete(obstacle);
         main.activate(next, second);
         assertThat(policy).content().contains(second.text());
@@ -174,8 +179,8 @@ class PreparedLogKeyTest {
         String record = "{\"kind\":\"" + KeyEvent.KIND + "\",\"transitions\":[" + event.json() + "],\"v\":3}";
         try (LogStore store = LogStore.open(data.resolve("told " + UUID.randomUUID()))) {
             store.append(new UUID(7, 0), 3, 0, record.getBytes(StandardCharsets.UTF_8), new byte[0]);
-            return new KeyHistory(List.of(
-                    ReceiptFactory.of(store, 0, key.sign(store.head(), Instant.EPOCH)).text()));
+            return new KeyHistory(List.of(ReceiptFactory.of(store, 0, key.sign(store.head(), Instant.EPOCH))
+                    .text()));
         }
     }
 }

@@ -36,7 +36,8 @@ class PublishedCheckpointSelectorTest {
         assertThat(selector.select(withoutCosignatures(5, 0), cosigned(5, 0), 5))
                 .isEqualTo(cosigned(5, 0).get());
         // After an idle period, entries arrive faster than witnesses cosign them.
-        assertThat(selector.select(withoutCosignatures(9, 20), cosigned(5, 0), 9)).isEqualTo(withoutCosignatures(9, 20));
+        assertThat(selector.select(withoutCosignatures(9, 20), cosigned(5, 0), 9))
+                .isEqualTo(withoutCosignatures(9, 20));
         assertThat(selector.select(withoutCosignatures(9, 20), cosigned(6, 19), 9))
                 .as("the round for the first of them ends")
                 .isEqualTo(withoutCosignatures(9, 20));
@@ -49,8 +50,10 @@ class PublishedCheckpointSelectorTest {
 
     @Test
     void nothingIsShownThatThisNodeDoesNotHave() {
-        assertThat(selector.select(withoutCosignatures(5, 0), cosigned(7, 0), 6)).isEqualTo(withoutCosignatures(5, 0));
-        assertThat(selector.select(withoutCosignatures(9, 20), Optional.empty(), 9)).isEqualTo(withoutCosignatures(9, 20));
+        assertThat(selector.select(withoutCosignatures(5, 0), cosigned(7, 0), 6))
+                .isEqualTo(withoutCosignatures(5, 0));
+        assertThat(selector.select(withoutCosignatures(9, 20), Optional.empty(), 9))
+                .isEqualTo(withoutCosignatures(9, 20));
         assertThat(selector.select(withoutCosignatures(4, 30), Optional.empty(), 4))
                 .as("a store that was begun anew")
                 .isEqualTo(withoutCosignatures(4, 30));

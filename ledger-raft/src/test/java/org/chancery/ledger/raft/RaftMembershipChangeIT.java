@@ -13,12 +13,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.ratis.server.RaftServer;
-import org.chancery.ledger.ClusterSetup;
-import org.chancery.ledger.PendingJoin;
-import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.ClusterMembership.Node;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.ClusterSetup;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.PendingJoin;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,7 +57,8 @@ class RaftMembershipChangeIT {
 
     private void changeMembership(String... changes) {
         List<String> at = List.copyOf(nodes.running().keySet());
-        nodes.append(MembershipEntryFixture.entry(MembershipEntryFixture.approvedChange(membership(at.get(0)), membership(at.get(1)), changes)));
+        nodes.append(MembershipEntryFixture.entry(
+                MembershipEntryFixture.approvedChange(membership(at.get(0)), membership(at.get(1)), changes)));
     }
 
     private void startWriter() {
@@ -95,7 +96,8 @@ class RaftMembershipChangeIT {
 
     @Test
     void nodeJoinsUnderLoadAndTheLeaderLeaves() throws IOException {
-        byte[] key = VoterGroupFixture.createKeyWithRetry(nodes.get(nodes.leader()).subjectKeys(), "p-1");
+        byte[] key =
+                VoterGroupFixture.createKeyWithRetry(nodes.get(nodes.leader()).subjectKeys(), "p-1");
         for (String node : nodes.running().keySet()) {
             Files.writeString(nodes.directory(node).resolve("accounts.json"), node.equals("voter-1") ? "[1]" : "[]");
             Files.writeString(
@@ -111,8 +113,8 @@ class RaftMembershipChangeIT {
                 .isFalse();
         changeMembership(joining.change());
         // A retried join may be given a node list that already includes the node.
-        PendingJoin repeated =
-                ClusterSetup.join(nodes.directory("voter-4"), ClusterFile.pathIn(nodes.directory("voter-1")), "127.0.0.1", 1);
+        PendingJoin repeated = ClusterSetup.join(
+                nodes.directory("voter-4"), ClusterFile.pathIn(nodes.directory("voter-1")), "127.0.0.1", 1);
         assertThat(repeated.fingerprint()).isEqualTo(joining.fingerprint());
         assertThat(repeated.await(Duration.ofSeconds(60))).isTrue();
         assertThat(nodes.directory("voter-4").resolve("calendars/cn-2027.csv")).hasContent("# year: 2027");
@@ -178,7 +180,8 @@ class RaftMembershipChangeIT {
             awaitVoters(nodes.running().keySet().toArray(String[]::new));
         }
         UUID record = UUID.randomUUID();
-        byte[] encrypted = nodes.ledger(remainingNode(replaced, "voter-4")).cipher().encrypt(record, new byte[] {1});
+        byte[] encrypted =
+                nodes.ledger(remainingNode(replaced, "voter-4")).cipher().encrypt(record, new byte[] {1});
         assertThat(nodes.ledger("voter-4").cipher().decrypt(record, encrypted))
                 .as("under the key that the replaced one never had")
                 .containsExactly(1);

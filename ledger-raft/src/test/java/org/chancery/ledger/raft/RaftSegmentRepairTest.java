@@ -253,7 +253,8 @@ class RaftSegmentRepairTest {
             VoterGroupFixture.awaitEqualHeads(group);
             assertThat(group.ledger().head().size()).isEqualTo(2);
             assertThat(group.ledger().leaf(1).privatePart()).isEqualTo(last.privatePart());
-            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index()).isEqualTo(2);
+            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index())
+                    .isEqualTo(2);
             VoterGroupFixture.awaitEqualHeads(group);
         }
     }

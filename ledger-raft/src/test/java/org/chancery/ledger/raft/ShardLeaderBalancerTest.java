@@ -12,7 +12,8 @@ class ShardLeaderBalancerTest {
 
     @Test
     void shardsAreSpreadEvenlyAlsoWhileANodeIsAway() {
-        assertThat(IntStream.rangeClosed(1, 6).mapToObj(rank -> String.join("", ShardLeaderBalancer.preferenceOrder(NODES, rank))))
+        assertThat(IntStream.rangeClosed(1, 6)
+                        .mapToObj(rank -> String.join("", ShardLeaderBalancer.preferenceOrder(NODES, rank))))
                 .containsExactly("bca", "cab", "acb", "bac", "cba", "abc");
     }
 }

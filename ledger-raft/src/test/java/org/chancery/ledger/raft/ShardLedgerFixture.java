@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.chancery.ledger.CaseStatement;
-import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
 
@@ -24,11 +24,14 @@ import org.chancery.ledger.verify.WitnessPolicy;
 record ShardLedgerFixture(String name) {
 
     LedgerEntry creationEntry(Ledger main) {
-        return MembershipEntryFixture.entry(SideLedgerService.ADDED, VoterGroupFixture.retry(() -> main.sideLedgers().addShardFields(name)));
+        return MembershipEntryFixture.entry(
+                SideLedgerService.ADDED,
+                VoterGroupFixture.retry(() -> main.sideLedgers().addShardFields(name)));
     }
 
     Ledger awaitLedger(Ledger main) {
-        VoterGroupFixture.await("the shard " + name, () -> main.sideLedgers().ledger(name).isPresent());
+        VoterGroupFixture.await(
+                "the shard " + name, () -> main.sideLedgers().ledger(name).isPresent());
         return main.sideLedgers().ledger(name).orElseThrow();
     }
 
@@ -67,9 +70,12 @@ record ShardLedgerFixture(String name) {
         byte[] record = ("{\"case\":\"" + name + "\",\"model\":\"hash\",\"process\":\"est\",\"version\":1}")
                 .getBytes(StandardCharsets.UTF_8);
         long leaf = VoterGroupFixture.retry(() -> shard.append(
-                        new LedgerEntry(id, record, new byte[0]), shard.writableTerm().orElse(0L)))
+                        new LedgerEntry(id, record, new byte[0]),
+                        shard.writableTerm().orElse(0L)))
                 .index();
-        VoterGroupFixture.await("its seal", () -> shard.witnesses().certificationStatus(name, leaf).isCertified());
+        VoterGroupFixture.await(
+                "its seal",
+                () -> shard.witnesses().certificationStatus(name, leaf).isCertified());
     }
 
     /** Waits until a receipt verifies with this main ledger key and the node's witness policy. */

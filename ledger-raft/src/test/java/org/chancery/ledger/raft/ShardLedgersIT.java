@@ -14,15 +14,15 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerBackup;
 import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.PendingJoin;
-import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.LogKeyAdmin;
-import org.chancery.ledger.ClusterMessaging;
-import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.PendingJoin;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,7 +69,9 @@ class ShardLedgersIT {
             BackupWriter.create(singleMachineConfig("data"), temp.resolve("backup"), Optional.empty(), "");
         }
         BackupRestorer.restore(
-                temp.resolve("backup"), singleMachineConfig("restored"), new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty()));
+                temp.resolve("backup"),
+                singleMachineConfig("restored"),
+                new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty()));
         try (LocalVoterGroup group = LocalVoterGroup.start(singleMachineConfig("restored"))) {
             assertThat(group.ledger().sideLedgers().all().get("east").shard()).isTrue();
             Ledger east = EAST.awaitLedger(group.ledger());
@@ -132,10 +134,12 @@ class ShardLedgersIT {
                             .isEqualTo(key));
             VoterGroupFixture.await(
                     "all to purge it",
-                    () -> VoterGroupFixture.retry(() -> group.subjectKeys().erase(subject)).isEmpty());
+                    () -> VoterGroupFixture.retry(() -> group.subjectKeys().erase(subject))
+                            .isEmpty());
             nodes.running()
                     .values()
-                    .forEach(other -> assertThatThrownBy(() -> VoterGroupFixture.createKeyWithRetry(other.subjectKeys(), subject))
+                    .forEach(other -> assertThatThrownBy(
+                                    () -> VoterGroupFixture.createKeyWithRetry(other.subjectKeys(), subject))
                             .hasMessageContaining("was erased"));
         });
     }
@@ -143,7 +147,8 @@ class ShardLedgersIT {
     private void assertFollowerBackupIsComplete() {
         long last = nodes.append(VoterGroupFixture.entry(UUID.randomUUID())).index();
         String follower = nodes.leader().equals("voter-3") ? "voter-1" : "voter-3";
-        LedgerBackup.BackupResult result = LedgerBackup.create(nodes.config(follower), temp.resolve("backup"), Optional.empty(), "");
+        LedgerBackup.BackupResult result =
+                LedgerBackup.create(nodes.config(follower), temp.resolve("backup"), Optional.empty(), "");
         assertThat(result.checkpoint().head().size()).isGreaterThan(last);
         assertThat(result.skippedEntries()).isZero();
     }
@@ -184,7 +189,8 @@ class ShardLedgersIT {
                         .equals(Set.of("voter-1", "voter-3", "voter-4")));
         members(EAST, "voter-4").setLeaderEligible(true);
         awaitLeader(EAST, "voter-4");
-        assertThat(VoterGroupFixture.appendWithRetry(shard(EAST, "voter-4")).index()).isOne();
+        assertThat(VoterGroupFixture.appendWithRetry(shard(EAST, "voter-4")).index())
+                .isOne();
     }
 
     private void assertLogOnlyLeaderStepsDown() {
@@ -192,7 +198,9 @@ class ShardLedgersIT {
                 .forEach(node -> members(EAST, node).setLeaderEligible(false));
         nodes.stop("voter-2");
         nodes.append(MembershipEntryFixture.entry(MembershipEntryFixture.approvedChange(
-                members(EAST, "voter-1").membership(), members(EAST, "voter-3").membership(), "role voter-4 log-only")));
+                members(EAST, "voter-1").membership(),
+                members(EAST, "voter-3").membership(),
+                "role voter-4 log-only")));
         VoterGroupFixture.await(
                 "a node with a database to lead",
                 () -> Stream.of("voter-1", "voter-3")

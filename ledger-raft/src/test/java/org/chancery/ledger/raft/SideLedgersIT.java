@@ -14,19 +14,19 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.DiskSpace;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.SideLedgerService.Status;
-import org.chancery.ledger.verify.ReceiptVerifier;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
@@ -59,7 +59,8 @@ class SideLedgersIT {
     /** Adds a side ledger and returns the first voter's view of it. */
     private static Ledger addSideLedger(LocalVoterGroup group) {
         Ledger main = group.ledger();
-        Map<String, Object> recorded = VoterGroupFixture.retry(() -> main.sideLedgers().addLedgerFields(NAME));
+        Map<String, Object> recorded =
+                VoterGroupFixture.retry(() -> main.sideLedgers().addLedgerFields(NAME));
         appendWithRetry(main, MembershipEntryFixture.entry(SideLedgerService.ADDED, recorded));
         return awaitSideLedger(group, "voter-1");
     }
@@ -71,14 +72,18 @@ class SideLedgersIT {
                 "all to be anchored",
                 () -> main.sideLedgers().pendingAnchors().stream()
                         .anyMatch(anchor -> anchor.head().equals(head)));
-        main.sideLedgers().pendingAnchors().forEach(anchor -> appendWithRetry(main, MembershipEntryFixture.entry(SideLedgerAnchor.TYPE, anchor.toFields())));
+        main.sideLedgers()
+                .pendingAnchors()
+                .forEach(anchor ->
+                        appendWithRetry(main, MembershipEntryFixture.entry(SideLedgerAnchor.TYPE, anchor.toFields())));
     }
 
     private static void awaitEqualSides(LocalVoterGroup group) {
         Ledger first = awaitSideLedger(group, "voter-1");
         VOTERS.forEach(voter -> {
             Ledger own = awaitSideLedger(group, voter);
-            VoterGroupFixture.await(voter + " to have the same", () -> own.head().equals(first.head()));
+            VoterGroupFixture.await(
+                    voter + " to have the same", () -> own.head().equals(first.head()));
         });
     }
 
@@ -152,7 +157,8 @@ class SideLedgersIT {
             VoterGroupFixture.appendWithRetry(addSideLedger(group), 40);
             awaitEqualSides(group);
             group.stop("voter-3");
-            SideLedgerDirectory directory = new SideLedgerDirectory(group.slot("voter-3").directory(), NAME);
+            SideLedgerDirectory directory =
+                    new SideLedgerDirectory(group.slot("voter-3").directory(), NAME);
             Files.move(directory.store().getParent(), data.resolve("lost-side"));
             Files.move(raftDirectory("voter-3"), data.resolve("lost-votes"));
             directory.markBootstrapping(VOTERS); // simulates a loss before the group had a leader
@@ -205,9 +211,13 @@ class SideLedgersIT {
                     List.of("voter-1", ""),
                     List.of("voter-1", "x\ny"),
                     List.<String>of())) {
-                appendWithRetry(group.ledger(), MembershipEntryFixture.entry(SideLedgerService.ADDED, Map.of("name", "no", "voters", voters)));
+                appendWithRetry(
+                        group.ledger(),
+                        MembershipEntryFixture.entry(SideLedgerService.ADDED, Map.of("name", "no", "voters", voters)));
             }
-            appendWithRetry(group.ledger(), MembershipEntryFixture.entry(SideLedgerService.ADDED, Map.of("name", "main", "voters", VOTERS)));
+            appendWithRetry(
+                    group.ledger(),
+                    MembershipEntryFixture.entry(SideLedgerService.ADDED, Map.of("name", "main", "voters", VOTERS)));
             addSideLedger(group);
             awaitEqualSides(group);
         }
@@ -222,12 +232,19 @@ class SideLedgersIT {
     void failedSideLedgerDoesNotBlockOtherAnchors() throws IOException {
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
             Path obstacle = Files.createFile(data.resolve("voter-1/sides").resolve(NAME));
-            appendWithRetry(group.ledger(), MembershipEntryFixture.entry(SideLedgerService.ADDED, Map.of("name", NAME, "voters", VOTERS)));
+            appendWithRetry(
+                    group.ledger(),
+                    MembershipEntryFixture.entry(SideLedgerService.ADDED, Map.of("name", NAME, "voters", VOTERS)));
             Ledger main = group.ledger();
-            appendWithRetry(main, MembershipEntryFixture.entry(SideLedgerService.ADDED, Map.of("name", "other", "voters", VOTERS)));
-            VoterGroupFixture.await("the other one", () -> main.sideLedgers().ledger("other").isPresent());
+            appendWithRetry(
+                    main,
+                    MembershipEntryFixture.entry(SideLedgerService.ADDED, Map.of("name", "other", "voters", VOTERS)));
+            VoterGroupFixture.await(
+                    "the other one", () -> main.sideLedgers().ledger("other").isPresent());
             VoterGroupFixture.appendWithRetry(main.sideLedgers().ledger("other").orElseThrow());
-            VoterGroupFixture.await("it to be anchored", () -> !main.sideLedgers().pendingAnchors().isEmpty());
+            VoterGroupFixture.await(
+                    "it to be anchored",
+                    () -> !main.sideLedgers().pendingAnchors().isEmpty());
             assertThat(main.sideLedgers().ledger(NAME)).isEmpty();
             Files.delete(obstacle);
             VoterGroupFixture.appendWithRetry(awaitSideLedger(group, "voter-1"));
@@ -250,8 +267,11 @@ class SideLedgersIT {
             assertThat(main.sideLedgers().receipt(NAME, late.index())).isEmpty();
             ReceiptVerifier verifier = new ReceiptVerifier(List.of(VerifierKey.parse(group.verifierKey())));
             for (int index = 0; index < 13; index++) {
-                byte[] file =
-                        main.sideLedgers().receipt(NAME, index).orElseThrow().text().getBytes(StandardCharsets.UTF_8);
+                byte[] file = main.sideLedgers()
+                        .receipt(NAME, index)
+                        .orElseThrow()
+                        .text()
+                        .getBytes(StandardCharsets.UTF_8);
                 assertThat(verifier.verify(file)).isInstanceOfSatisfying(ReceiptVerdict.Anchored.class, side -> {
                     assertThat(side.log()).isEqualTo(LOG);
                     assertThat(side.size()).isEqualTo(13);
@@ -273,10 +293,16 @@ class SideLedgersIT {
             VoterGroupFixture.appendWithRetry(readings, 2);
             SideLedgerAnchor right = main.sideLedgers().pendingAnchors().getFirst();
             TreeHead forged = new TreeHead(9, new Hash(new byte[Hash.LENGTH]));
-            appendWithRetry(main, MembershipEntryFixture.entry(SideLedgerAnchor.TYPE, new SideLedgerAnchor(LOG, forged, right.proof()).toFields()));
+            appendWithRetry(
+                    main,
+                    MembershipEntryFixture.entry(
+                            SideLedgerAnchor.TYPE, new SideLedgerAnchor(LOG, forged, right.proof()).toFields()));
             awaitError(group, "root over its first 9 entries");
             TreeHead never = new TreeHead(1_000, right.head().root());
-            appendWithRetry(main, MembershipEntryFixture.entry(SideLedgerAnchor.TYPE, new SideLedgerAnchor(LOG, never, right.proof()).toFields()));
+            appendWithRetry(
+                    main,
+                    MembershipEntryFixture.entry(
+                            SideLedgerAnchor.TYPE, new SideLedgerAnchor(LOG, never, right.proof()).toFields()));
             awaitError(group, "it has 9 entries, not 1000");
             awaitAnchored(group, 7);
 
@@ -286,8 +312,10 @@ class SideLedgersIT {
     }
 
     private static Stream<Status> statuses(LocalVoterGroup group) {
-        VOTERS.forEach(voter -> awaitSideLedger(group, voter)); // a majority may proceed before the third voter has started
-        return VOTERS.stream().map(voter -> group.ledger(voter).sideLedgers().all().get(NAME));
+        VOTERS.forEach(
+                voter -> awaitSideLedger(group, voter)); // a majority may proceed before the third voter has started
+        return VOTERS.stream()
+                .map(voter -> group.ledger(voter).sideLedgers().all().get(NAME));
     }
 
     private static void awaitAnchored(LocalVoterGroup group, long size) {
@@ -325,14 +353,19 @@ class SideLedgersIT {
         }
         try (LocalVoterGroup group = VoterGroupFixture.start(copy, 1_000)) {
             Ledger main = group.ledger();
-            VoterGroupFixture.await("all readings", () -> awaitSideLedger(group, "voter-1").head().size() == 9);
-            VoterGroupFixture.await("something to anchor", () -> !main.sideLedgers().pendingAnchors().isEmpty());
+            VoterGroupFixture.await(
+                    "all readings",
+                    () -> awaitSideLedger(group, "voter-1").head().size() == 9);
+            VoterGroupFixture.await(
+                    "something to anchor",
+                    () -> !main.sideLedgers().pendingAnchors().isEmpty());
             SideLedgerAnchor next = main.sideLedgers().pendingAnchors().getFirst();
             List<SideLedgerAnchor> recorded = main.leaves(0, main.head().size()).stream()
                     .flatMap(leaf -> SideLedgerAnchor.findAll(leaf.publicPart()).stream())
                     .toList();
             assertThat(recorded).hasSize(2);
-            assertThat(recorded.getLast().isConsistentWith(Optional.of(recorded.getFirst()))).isTrue();
+            assertThat(recorded.getLast().isConsistentWith(Optional.of(recorded.getFirst())))
+                    .isTrue();
             assertThat(next.isConsistentWith(Optional.of(recorded.getLast()))).isTrue();
         }
     }
@@ -361,7 +394,8 @@ class SideLedgersIT {
     @Test
     void sideLedgerRejectsAppendsOnLowDiskWhileCasesContinue() {
         AtomicLong free = new AtomicLong(1_000);
-        LedgerNodeConfig config = new LedgerNodeConfig("chancery.test/main", data, List.of(0, 0, 0), Duration.ofSeconds(4), 0)
+        LedgerNodeConfig config = new LedgerNodeConfig(
+                        "chancery.test/main", data, List.of(0, 0, 0), Duration.ofSeconds(4), 0)
                 .withDiskSpace(DiskSpace.measuredBy(free::get, 100));
         try (LocalVoterGroup group = LocalVoterGroup.start(config)) {
             Ledger readings = addSideLedger(group);
@@ -382,7 +416,8 @@ class SideLedgersIT {
     void invalidNameIsRejected() {
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
             SideLedgerService sides = group.ledger().sideLedgers();
-            assertThat(VoterGroupFixture.retry(() -> sides.addLedgerFields(NAME))).isEqualTo(Map.of("name", NAME, "voters", VOTERS));
+            assertThat(VoterGroupFixture.retry(() -> sides.addLedgerFields(NAME)))
+                    .isEqualTo(Map.of("name", NAME, "voters", VOTERS));
             for (String name : List.of("main", "../other", "", "Readings", "a b")) {
                 assertThatThrownBy(() -> sides.addLedgerFields(name)).isInstanceOf(IllegalArgumentException.class);
             }

@@ -105,7 +105,8 @@ class SubjectKeyStoreIT {
             assertThat(filesWith(erased)).allMatch(file -> file.startsWith(data.resolve("voter-3")));
             assertThat(filesWith(erased)).isNotEmpty();
             group.start("voter-3");
-            VoterGroupFixture.await("forgotten there too", () -> filesWith(erased).isEmpty());
+            VoterGroupFixture.await(
+                    "forgotten there too", () -> filesWith(erased).isEmpty());
             awaitErased(keys, "p-erased", List.of());
         }
     }
@@ -128,7 +129,8 @@ class SubjectKeyStoreIT {
             group.start("voter-3");
             VoterGroupFixture.awaitEqualKeys(group);
             group.stop("voter-2");
-            assertThat(VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "p-2")).isNotEmpty();
+            assertThat(VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "p-2"))
+                    .isNotEmpty();
         }
     }
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Leaf;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
@@ -72,7 +72,8 @@ class VoterCatchUpIT {
             // Both Raft groups now need voter-3 for a quorum.
             group.stop("voter-2");
             VoterGroupFixture.appendWithRetry(group.ledger());
-            assertThat(VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "p-1")).isNotEmpty();
+            assertThat(VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "p-1"))
+                    .isNotEmpty();
         }
     }
 
@@ -103,7 +104,8 @@ class VoterCatchUpIT {
     }
 
     /** Ratis has no public accessor for a leader's appenders. */
-    private static CatchUpAppender appenderTo(String follower, LocalVoterGroup group) throws ReflectiveOperationException {
+    private static CatchUpAppender appenderTo(String follower, LocalVoterGroup group)
+            throws ReflectiveOperationException {
         Object role = invoke(group.slot("voter-1").requireRunning().voter().ledger(), "getRole");
         Object leader = ((Optional<?>) invoke(role, "getLeaderState")).orElseThrow();
         return ((Stream<?>) invoke(leader, "getLogAppenders"))
@@ -126,7 +128,8 @@ class VoterCatchUpIT {
             assertCatchUpAfterPurge(group, copied -> {
                 LogStore leader = group.slot("voter-1").requireRunning().voter().store();
                 copy(leader, copied, leader.head().size());
-                copied.markApplied(leader.lastApplied().term(), leader.lastApplied().index());
+                copied.markApplied(
+                        leader.lastApplied().term(), leader.lastApplied().index());
             });
         }
     }

@@ -12,11 +12,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.chancery.ledger.AppendResult;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.SubjectKeyStore;
 
 /** Creates records and voter groups for tests, and retries or awaits their operations. */
 final class VoterGroupFixture {
@@ -108,8 +108,10 @@ final class VoterGroupFixture {
         await(
                 "equal person keys",
                 () -> Stream.of("voter-1", "voter-2", "voter-3")
-                                .map(voter ->
-                                        group.slot(voter).requireRunning().voter().subjectKeyGroup())
+                                .map(voter -> group.slot(voter)
+                                        .requireRunning()
+                                        .voter()
+                                        .subjectKeyGroup())
                                 .map(keyGroup -> keyGroup.getGroup().getPeers().size() + " peers, applied "
                                         + keyGroup.getInfo().getLastAppliedIndex())
                                 .distinct()

@@ -13,13 +13,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.chancery.ledger.AppendResult;
-import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.LedgerStatus.Peer;
 import org.chancery.ledger.LedgerStatus.Role;
+import org.chancery.ledger.TreeHead;
 import org.chancery.testkit.KeepInFastTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +37,8 @@ class VoterGroupLifecycleIT {
         TreeHead before;
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
             Ledger ledger = group.ledger();
-            VoterGroupFixture.retry(() -> ledger.append(VoterGroupFixture.entry(id), VoterGroupFixture.awaitTerm(ledger)));
+            VoterGroupFixture.retry(
+                    () -> ledger.append(VoterGroupFixture.entry(id), VoterGroupFixture.awaitTerm(ledger)));
             VoterGroupFixture.appendWithRetry(ledger, 20);
             VoterGroupFixture.awaitEqualHeads(group);
             before = ledger.head();
@@ -97,7 +98,8 @@ class VoterGroupLifecycleIT {
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
             Ledger ledger = group.ledger();
             UUID id = UUID.randomUUID();
-            Supplier<AppendResult> append = () -> ledger.append(VoterGroupFixture.entry(id), VoterGroupFixture.awaitTerm(ledger));
+            Supplier<AppendResult> append =
+                    () -> ledger.append(VoterGroupFixture.entry(id), VoterGroupFixture.awaitTerm(ledger));
             AppendResult first = VoterGroupFixture.retry(append);
             assertThat(VoterGroupFixture.retry(append)).isEqualTo(first);
             assertThat(ledger.head().size()).isEqualTo(1);
@@ -137,10 +139,12 @@ class VoterGroupLifecycleIT {
             long term = VoterGroupFixture.awaitTerm(ledger);
             byte[] most = new byte[Ledger.MAX_PRIVATE_BYTES];
             assertThatThrownBy(() -> ledger.append(
-                            new LedgerEntry(UUID.randomUUID(), new byte[Ledger.MAX_PUBLIC_BYTES + 1], new byte[0]), term))
+                            new LedgerEntry(UUID.randomUUID(), new byte[Ledger.MAX_PUBLIC_BYTES + 1], new byte[0]),
+                            term))
                     .isInstanceOf(LedgerException.TooLarge.class);
             LedgerEntry largest = new LedgerEntry(UUID.randomUUID(), new byte[Ledger.MAX_PUBLIC_BYTES], most);
-            VoterGroupFixture.retry(() -> ledger.append(largest, ledger.writableTerm().orElse(0L)));
+            VoterGroupFixture.retry(
+                    () -> ledger.append(largest, ledger.writableTerm().orElse(0L)));
             VoterGroupFixture.awaitEqualHeads(group);
             assertThat(group.ledger("voter-3").leaf(0).privatePart()).hasSize(most.length);
         }

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.protocol.RaftClientRequest;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.VerifiableLedgerContractTest;
@@ -27,7 +27,8 @@ class VoterLedgerContractIT extends VerifiableLedgerContractTest {
 
     @BeforeAll
     static void start(@TempDir Path data) {
-        group = LocalVoterGroup.start(new LedgerNodeConfig("chancery.test/main", data, List.of(0), Duration.ofMinutes(1), 0));
+        group = LocalVoterGroup.start(
+                new LedgerNodeConfig("chancery.test/main", data, List.of(0), Duration.ofMinutes(1), 0));
     }
 
     @AfterAll

@@ -29,7 +29,8 @@ class VoterPortConflictIT {
         try (ServerSocket first = occupy(taken.getFirst());
                 ServerSocket second = occupy(taken.getLast());
                 LocalVoterGroup group = VoterGroupFixture.start(data, 20)) {
-            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index()).isEqualTo(1);
+            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index())
+                    .isEqualTo(1);
             VoterGroupFixture.awaitEqualHeads(group);
             assertThat(taken).doesNotContain(port("voter-1"), port("voter-3"));
             assertThat(first.isBound() && second.isBound()).isTrue();
@@ -44,7 +45,8 @@ class VoterPortConflictIT {
             try (ServerSocket taken = occupy(port("voter-2"))) {
                 group.start("voter-2");
                 assertThat(port("voter-2")).isNotEqualTo(taken.getLocalPort());
-                assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index()).isEqualTo(1);
+                assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index())
+                        .isEqualTo(1);
                 VoterGroupFixture.awaitEqualHeads(group);
             }
         }

@@ -96,20 +96,27 @@ class CaseCertificateVerificationTest {
     @Test
     void otherCertificatesDoNotCertifyACase() throws Exception {
         CaseCertificateNote first = sign(court, NOON, json("followed", 10, 9));
-        assertThat(evaluate(9, first, sign(audit, NOON, json("deviated", 10, 9))).isCertified())
+        assertThat(evaluate(9, first, sign(audit, NOON, json("deviated", 10, 9)))
+                        .isCertified())
                 .isFalse();
-        assertThat(evaluate(9, first, sign(audit, NOON, json("not-judged", 10, 9))).isCertified())
+        assertThat(evaluate(9, first, sign(audit, NOON, json("not-judged", 10, 9)))
+                        .isCertified())
                 .isFalse();
-        assertThat(evaluate(9, first, first).isCertified()).as("one witness twice").isFalse();
-        assertThat(evaluate(10, first, sign(audit, NOON, json("followed", 10, 9))).isCertified())
+        assertThat(evaluate(9, first, first).isCertified())
+                .as("one witness twice")
+                .isFalse();
+        assertThat(evaluate(10, first, sign(audit, NOON, json("followed", 10, 9)))
+                        .isCertified())
                 .as("an entry after what was judged")
                 .isFalse();
         FileSigningKey unknownKey = FileSigningKey.open(directory.resolve("stranger.p12"), "lawfulness", audit.name());
-        assertThat(evaluate(9, first, sign(unknownKey, NOON, json("followed", 10, 9))).isCertified())
+        assertThat(evaluate(9, first, sign(unknownKey, NOON, json("followed", 10, 9)))
+                        .isCertified())
                 .isFalse();
         assertThat(policy.evaluate("other", 9, List.of(first)).signatures()).isEmpty();
         String elsewhere = json("followed", 10, 9).replace(ORIGIN, "log.example/other");
-        assertThat(evaluate(9, first, sign(audit, NOON, elsewhere)).isCertified()).isFalse();
+        assertThat(evaluate(9, first, sign(audit, NOON, elsewhere)).isCertified())
+                .isFalse();
         // a witness that signed earlier but now reports a deviation no longer counts
         assertThat(evaluate(
                                 9,
@@ -123,24 +130,29 @@ class CaseCertificateVerificationTest {
     @Test
     void witnessThatHasChangedItsKeyCountsOnce() throws Exception {
         FileSigningKey before = FileSigningKey.open(directory.resolve("before.p12"), "lawfulness", court.name());
-        Map<String, VerifierKey> checkers = Map.of("court", key(court), "court-before", key(before), "audit", key(audit));
+        Map<String, VerifierKey> checkers =
+                Map.of("court", key(court), "court-before", key(before), "audit", key(audit));
         CertificationPolicy two = new CertificationPolicy(ORIGIN, checkers, 2);
         CaseCertificateNote old = sign(before, NOON, json("followed", 10, 9));
         CaseCertificateNote renewed = sign(court, NOON.plusSeconds(1), json("followed", 10, 9));
         CaseCertificateNote other = sign(audit, NOON.plusSeconds(2), json("followed", 10, 9));
         assertThat(two.evaluate("Jx0Q", 9, List.of(old, renewed)).isCertified()).isFalse();
-        assertThat(two.evaluate("Jx0Q", 9, List.of(old, renewed, other)).since()).contains(NOON.plusSeconds(2));
+        assertThat(two.evaluate("Jx0Q", 9, List.of(old, renewed, other)).since())
+                .contains(NOON.plusSeconds(2));
         CertificationStatus byOldKey = two.evaluate("Jx0Q", 9, List.of(old, other));
         assertThat(byOldKey.isCertified()).isTrue();
         assertThat(byOldKey.missing()).isEmpty();
         CaseCertificateNote unchecked = sign(court, NOON.plusSeconds(3), json("not-judged", 10, 9));
-        assertThat(two.evaluate("Jx0Q", 9, List.of(old, other, unchecked)).isCertified()).isFalse();
-        assertThat(two.evaluate("Jx0Q", 9, List.of(old, other), List.of(renewed)).isCertified())
+        assertThat(two.evaluate("Jx0Q", 9, List.of(old, other, unchecked)).isCertified())
+                .isFalse();
+        assertThat(two.evaluate("Jx0Q", 9, List.of(old, other), List.of(renewed))
+                        .isCertified())
                 .as("its newer answer does not count")
                 .isFalse();
         assertThatIllegalArgumentException().isThrownBy(() -> new CertificationPolicy(ORIGIN, checkers, 3));
         String three = two.text().replace("needed 2", "needed 3");
-        assertThatThrownBy(() -> CertificationPolicy.parse(three)).hasMessageContaining(FormatError.NO_POLICY_QUORUM.name());
+        assertThatThrownBy(() -> CertificationPolicy.parse(three))
+                .hasMessageContaining(FormatError.NO_POLICY_QUORUM.name());
     }
 
     @Test
@@ -151,7 +163,8 @@ class CaseCertificateVerificationTest {
         String genuine = json("recorded", 10, 9, finding, RECORDING);
         String marked = RECORDING.replace("\"mark\":\"\"", "\"mark\":\"r5cFdqWsd75RngSVdcqytd3jJy_Qc47x2TKYeuUatx0\"");
         for (String valid : List.of(genuine, json("recorded", 10, 9, finding, marked))) {
-            assertThat(one.evaluate("Jx0Q", 9, List.of(sign(court, NOON, valid))).isCertified())
+            assertThat(one.evaluate("Jx0Q", 9, List.of(sign(court, NOON, valid)))
+                            .isCertified())
                     .isTrue();
         }
         for (String broken : List.of(
@@ -163,7 +176,8 @@ class CaseCertificateVerificationTest {
                 json("recorded", 10, 9, finding + "," + finding.replace(":7", ":8"), RECORDING),
                 json("recorded", 10, 9, finding.replace("\"step\":0", "\"step\":1"), marked),
                 json("followed", 10, 8))) {
-            assertThat(one.evaluate("Jx0Q", 9, List.of(sign(court, NOON, broken))).signatures())
+            assertThat(one.evaluate("Jx0Q", 9, List.of(sign(court, NOON, broken)))
+                            .signatures())
                     .as(broken)
                     .isEmpty();
         }
@@ -245,7 +259,8 @@ class CaseCertificateVerificationTest {
         CertificationPolicy one = new CertificationPolicy(policy.origin(), policy.witnessKeys(), 1);
         CaseCertificateNote first = sign(court, NOON, json("followed", 10, 9));
         assertThat(one.evaluate("Jx0Q", 9, List.of(first)).isCertified()).isTrue();
-        CertificationStatus disputed = one.evaluate("Jx0Q", 9, List.of(first, sign(audit, NOON, json("deviated", 10, 9))));
+        CertificationStatus disputed =
+                one.evaluate("Jx0Q", 9, List.of(first, sign(audit, NOON, json("deviated", 10, 9))));
         assertThat(disputed.isDisputed()).isTrue();
         assertThat(disputed.isCertified()).isFalse();
         assertThat(one.evaluate("Jx0Q", 9, List.of(first, sign(audit, NOON, json("not-judged", 10, 9))))
@@ -287,15 +302,20 @@ class CaseCertificateVerificationTest {
         CaseCertificateNote second = sign(audit, NOON.plusSeconds(5), json("followed", 10, 9));
         String file = CaseCertificateNote.renderFile(List.of(first, second));
         assertThat(verify(file.getBytes(StandardCharsets.UTF_8), 0))
-                .contains("the case has been certified since 2026-11-23 20:00:05", "Case Jx0Q, model est 3", "court: followed");
+                .contains(
+                        "the case has been certified since 2026-11-23 20:00:05",
+                        "Case Jx0Q, model est 3",
+                        "court: followed");
         assertThat(verify(CaseCertificateNote.renderFile(List.of(first)).getBytes(StandardCharsets.UTF_8), 1))
                 .contains("NOT CERTIFIED: 1 of the 2");
         CaseCertificateNote against = sign(audit, NOON, json("deviated", 10, 9));
-        assertThat(verify(CaseCertificateNote.renderFile(List.of(against, first)).getBytes(StandardCharsets.UTF_8), 1))
+        assertThat(verify(
+                        CaseCertificateNote.renderFile(List.of(against, first)).getBytes(StandardCharsets.UTF_8), 1))
                 .contains("NOT CERTIFIED", "audit: deviated", "deviation in entry 7: Task was begun too early.");
         assertThat(verify(CaseCertificateNote.renderFile(List.of(first, first)).getBytes(StandardCharsets.UTF_8), 1))
                 .contains("ALTERED");
-        FileSigningKey unknownKey = FileSigningKey.open(directory.resolve("stranger.p12"), "lawfulness", "nobody.example");
+        FileSigningKey unknownKey =
+                FileSigningKey.open(directory.resolve("stranger.p12"), "lawfulness", "nobody.example");
         CaseCertificateNote foreign = sign(unknownKey, NOON, json("followed", 10, 9));
         assertThat(verify(CaseCertificateNote.renderFile(List.of(foreign)).getBytes(StandardCharsets.UTF_8), 1))
                 .contains("UNKNOWN SIGNER: nobody.example");

@@ -37,7 +37,8 @@ class CertificateFindingOutputTest {
         court = FileSigningKey.open(directory.resolve("court.p12"), "lawfulness", "court.example/lawfulness");
         VerifierKey key = new VerifierKey(court.name(), court.publicKey());
         Files.writeString(
-                directory.resolve("sealing.policy"), new CertificationPolicy("log.example/main", Map.of("court", key), 1).text());
+                directory.resolve("sealing.policy"),
+                new CertificationPolicy("log.example/main", Map.of("court", key), 1).text());
         Files.writeString(directory.resolve("model.bpmn"), MODEL);
     }
 

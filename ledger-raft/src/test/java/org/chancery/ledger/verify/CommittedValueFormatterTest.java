@@ -77,7 +77,8 @@ class CommittedValueFormatterTest {
     @Test
     void dateIncludesItsTimeZone() {
         CommittedValue due = disclosedValue("due", new Disclosure(SALT, "date:1795514400000", Optional.empty()));
-        CommittedValueFormatter elsewhere = new CommittedValueFormatter(new VerifierMessages(Locale.ENGLISH), ZoneId.of("UTC"), Map.of());
+        CommittedValueFormatter elsewhere =
+                new CommittedValueFormatter(new VerifierMessages(Locale.ENGLISH), ZoneId.of("UTC"), Map.of());
         assertThat(elsewhere.formatValue(due)).isEqualTo("2026-11-24 10:00:00 Coordinated Universal Time");
     }
 
@@ -113,10 +114,12 @@ class CommittedValueFormatterTest {
     @Test
     void personalFieldIsItsTextOrSaysThatOnlyItsHashIsShown() {
         PersonalField personal = new PersonalField("EST-1", SALT, "{\"scope\":\"retail\",\"share\":60,\"since\":null}");
-        assertThat(formatter(Locale.ENGLISH).formatValue(disclosedValue("who[0]", new Disclosure(SALT, COMMITMENT, Optional.of(personal)))))
+        assertThat(formatter(Locale.ENGLISH)
+                        .formatValue(disclosedValue("who[0]", new Disclosure(SALT, COMMITMENT, Optional.of(personal)))))
                 .isEqualTo("Scope: Retail, share: 60, since: – (no value)");
         PersonalField number = new PersonalField("EST-1", SALT, "650102199003074516");
-        assertThat(formatter(Locale.ENGLISH).formatValue(disclosedValue("id", new Disclosure(SALT, COMMITMENT, Optional.of(number)))))
+        assertThat(formatter(Locale.ENGLISH)
+                        .formatValue(disclosedValue("id", new Disclosure(SALT, COMMITMENT, Optional.of(number)))))
                 .isEqualTo("650102199003074516");
         assertThat(format(Locale.SIMPLIFIED_CHINESE, "id", COMMITMENT))
                 .startsWith("（个人信息")

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.util.List;
+import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.log.ReferenceMerkleTree;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +57,8 @@ class ConformanceNoteTest {
         assertThat(list.lines()).hasSize(4);
         assertThat(FindingListCodec.parse(list)).isEqualTo(FINDINGS);
         assertThat(FindingListCodec.parse("")).isEmpty();
-        assertThat(FindingListCodec.format(List.of(new ConformanceFinding.Conformant()))).isEmpty();
+        assertThat(FindingListCodec.format(List.of(new ConformanceFinding.Conformant())))
+                .isEmpty();
     }
 
     @Test

@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.log.FileSigningKey;
 
 /** Signs conformance statements with a checker's key. */

@@ -97,13 +97,19 @@ class ForgedStatementsTest {
         assertRejected("a byte order mark", "\ufeff" + genuine, list);
         assertRejected("nothing", "", list);
         String signature = genuine.substring(genuine.indexOf("\n\n") + 2);
-        SignedNote.Signature line =
-                new SignedNote.Signature(signer.key().name(), signer.verifierKey().keyId(), new byte[64]);
+        SignedNote.Signature line = new SignedNote.Signature(
+                signer.key().name(), signer.verifierKey().keyId(), new byte[64]);
         assertRejected("signed twice, once wrongly", genuine + line.line(), list);
-        String checkpoint = CheckpointNote.text(ConformanceStatementFixture.ORIGIN, ConformanceStatementFixture.head(12), ConformanceStatementFixture.AT);
+        String checkpoint = CheckpointNote.text(
+                ConformanceStatementFixture.ORIGIN,
+                ConformanceStatementFixture.head(12),
+                ConformanceStatementFixture.AT);
         assertRejected("a checkpoint", signer.sign(checkpoint), list);
-        String innocent =
-                ConformanceNote.text(ConformanceStatementFixture.ORIGIN, ConformanceStatementFixture.head(12), ConformanceStatementFixture.AT, List.of());
+        String innocent = ConformanceNote.text(
+                ConformanceStatementFixture.ORIGIN,
+                ConformanceStatementFixture.head(12),
+                ConformanceStatementFixture.AT,
+                List.of());
         assertRejected("the lines of an innocent statement", innocent + "\n" + signature, "");
         assertRejected(
                 "another size",
@@ -130,14 +136,18 @@ class ForgedStatementsTest {
         assertRejected("another leaf", genuine, list.replace("deviation 3", "deviation 4"));
         assertRejected("a deviation as not judged", genuine, list.replace("deviation 9 k77 -", "not-judged 9"));
         String older = signer.statement(7, ConformanceStatementFixture.FINDINGS.subList(0, 1));
-        assertRejected("the list of an older statement", genuine, FindingListCodec.format(ConformanceStatementFixture.FINDINGS.subList(0, 1)));
+        assertRejected(
+                "the list of an older statement",
+                genuine,
+                FindingListCodec.format(ConformanceStatementFixture.FINDINGS.subList(0, 1)));
         assertRejected("an older statement with the newer list", older, list);
         String lying = genuine.substring(0, genuine.indexOf("\n\n") + 1).replace("deviations 2", "deviations 1");
         assertRejected("signed, but it counts otherwise than its list", signer.sign(lying), list);
     }
 
     private void assertForeignKeysRejected() {
-        ConformanceStatementFixture other = ConformanceStatementFixture.create(attacker, signer.key().name());
+        ConformanceStatementFixture other =
+                ConformanceStatementFixture.create(attacker, signer.key().name());
         assertRejected("a thief's key of the same name", other.statement(12, List.of()), "");
         SignedNote.Signature line = new SignedNote.Signature(
                 signer.key().name(),

@@ -9,10 +9,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
-import org.chancery.ledger.log.FileSigningKey;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,8 +80,10 @@ class KeyAuthorityTest {
                     .toList();
             return new Log(
                     new KeyHistory(recorded),
-                    utf8(ReceiptFactory.of(store, 0, first.sign(store.head(), NOW)).text()),
-                    utf8(ReceiptFactory.of(store, 0, second.sign(store.head(), NOW)).text()));
+                    utf8(ReceiptFactory.of(store, 0, first.sign(store.head(), NOW))
+                            .text()),
+                    utf8(ReceiptFactory.of(store, 0, second.sign(store.head(), NOW))
+                            .text()));
         }
     }
 
@@ -91,7 +93,9 @@ class KeyAuthorityTest {
     }
 
     private static VerifierTrust trustWithOfficers(Log log) {
-        return VerifierTrust.of(List.of(first.verifierKey())).withOfficers(officers).withHistory(log.history());
+        return VerifierTrust.of(List.of(first.verifierKey()))
+                .withOfficers(officers)
+                .withHistory(log.history());
     }
 
     private static VerifierTrust trustWithoutOfficers(Log log) {
@@ -100,12 +104,15 @@ class KeyAuthorityTest {
 
     @Test
     void authorisedChangeIsTrustedAndListsItsOfficers() {
-        Log rotated = log(KeyChangeRecordFixture.record(additionEvents(), KeyChangeRecordFixture.approvals(ORIGIN, additionEvents(), clerk)));
+        Log rotated = log(KeyChangeRecordFixture.record(
+                additionEvents(), KeyChangeRecordFixture.approvals(ORIGIN, additionEvents(), clerk)));
         assertThat(new ReceiptVerifier(trustWithOfficers(rotated)).verify(rotated.underSecond()))
                 .isInstanceOf(ReceiptVerdict.Valid.class);
         assertThat(trustWithOfficers(rotated).revocations().events())
-                .containsExactly(new RecordedKeyEvent(additionEvents().getFirst(), 1, new KeyAuthority.Authorized(List.of("clerk.example"))));
-        Log stolen = log(KeyChangeRecordFixture.record(compromiseEvents(), KeyChangeRecordFixture.approvals(ORIGIN, compromiseEvents(), auditor, clerk)));
+                .containsExactly(new RecordedKeyEvent(
+                        additionEvents().getFirst(), 1, new KeyAuthority.Authorized(List.of("clerk.example"))));
+        Log stolen = log(KeyChangeRecordFixture.record(
+                compromiseEvents(), KeyChangeRecordFixture.approvals(ORIGIN, compromiseEvents(), auditor, clerk)));
         assertThat(new ReceiptVerifier(trustWithOfficers(stolen)).verify(stolen.underFirst()))
                 .isInstanceOf(ReceiptVerdict.KeyRevoked.class);
         assertThat(trustWithOfficers(stolen).revocations().events())
@@ -116,8 +123,10 @@ class KeyAuthorityTest {
     /** Neither the key that a forged entry adds nor the key that it retires is accepted. */
     @Test
     void forgedAuthorisationIsRejected() {
-        List<KeyChangeRecordFixture.Forgery> additions = KeyChangeRecordFixture.forgeries(ORIGIN, additionEvents(), compromiseEvents(), List.of(clerk), attacker);
-        List<KeyChangeRecordFixture.Forgery> thefts = KeyChangeRecordFixture.forgeries(ORIGIN, compromiseEvents(), additionEvents(), List.of(clerk, auditor), attacker);
+        List<KeyChangeRecordFixture.Forgery> additions = KeyChangeRecordFixture.forgeries(
+                ORIGIN, additionEvents(), compromiseEvents(), List.of(clerk), attacker);
+        List<KeyChangeRecordFixture.Forgery> thefts = KeyChangeRecordFixture.forgeries(
+                ORIGIN, compromiseEvents(), additionEvents(), List.of(clerk, auditor), attacker);
         for (KeyChangeRecordFixture.Forgery forged : additions) {
             Log log = log(forged.record());
             if (!forged.description().equals("under what was not ordered")) {
@@ -168,11 +177,13 @@ class KeyAuthorityTest {
                 .containsExactly(new KeyAuthority.Claimed(List.of()));
         assertThat(new ReceiptVerifier(trustWithoutOfficers(silent)).verify(silent.underSecond()))
                 .isInstanceOf(ReceiptVerdict.Valid.class);
-        Log impersonated = log(KeyChangeRecordFixture.record(additionEvents(), KeyChangeRecordFixture.approvals(ORIGIN, additionEvents(), attacker)));
+        Log impersonated = log(KeyChangeRecordFixture.record(
+                additionEvents(), KeyChangeRecordFixture.approvals(ORIGIN, additionEvents(), attacker)));
         assertThat(trustWithoutOfficers(impersonated).revocations().events())
                 .extracting(RecordedKeyEvent::authority)
                 .containsExactly(new KeyAuthority.Claimed(List.of("clerk.example")));
-        for (KeyChangeRecordFixture.Forgery forged : KeyChangeRecordFixture.forgeries(ORIGIN, compromiseEvents(), additionEvents(), List.of(clerk, auditor), attacker)) {
+        for (KeyChangeRecordFixture.Forgery forged : KeyChangeRecordFixture.forgeries(
+                ORIGIN, compromiseEvents(), additionEvents(), List.of(clerk, auditor), attacker)) {
             if (forged.description().startsWith("bit")
                     || forged.description().startsWith("swapped")
                     || forged.description().startsWith("alone")
@@ -185,7 +196,8 @@ class KeyAuthorityTest {
 
     @Test
     void formerOfficersEarlierApprovalsStayValid() throws MalformedTextException {
-        Log rotated = log(KeyChangeRecordFixture.record(additionEvents(), KeyChangeRecordFixture.approvals(ORIGIN, additionEvents(), clerk)));
+        Log rotated = log(KeyChangeRecordFixture.record(
+                additionEvents(), KeyChangeRecordFixture.approvals(ORIGIN, additionEvents(), clerk)));
         for (int until : List.of(0, 1, 2, 3)) {
             KeyOfficers now = KeyOfficers.parse("until " + until + " " + text(clerk) + "\n" + text(auditor));
             VerifierTrust trust = VerifierTrust.of(List.of(first.verifierKey()))
@@ -200,7 +212,8 @@ class KeyAuthorityTest {
     /** An unsigned copy of a key change does not invalidate the authorised one. */
     @Test
     void authorisationInAnotherEntryCounts() {
-        String genuine = KeyChangeRecordFixture.record(additionEvents(), KeyChangeRecordFixture.approvals(ORIGIN, additionEvents(), auditor));
+        String genuine = KeyChangeRecordFixture.record(
+                additionEvents(), KeyChangeRecordFixture.approvals(ORIGIN, additionEvents(), auditor));
         String bare = KeyChangeRecordFixture.record(additionEvents(), List.of());
         for (Log log : List.of(log(genuine, bare), log(bare, genuine))) {
             assertThat(new ReceiptVerifier(trustWithOfficers(log)).verify(log.underSecond()))
@@ -230,7 +243,8 @@ class KeyAuthorityTest {
     /** Recorded after the key was lost, so it cannot sign a receipt. The officers' signatures suffice. */
     @Test
     void compromiseByTwoOfficersIsTrustedUnderAnyCheckpointKey() {
-        String genuine = KeyChangeRecordFixture.record(compromiseEvents(), KeyChangeRecordFixture.approvals(ORIGIN, compromiseEvents(), clerk, auditor));
+        String genuine = KeyChangeRecordFixture.record(
+                compromiseEvents(), KeyChangeRecordFixture.approvals(ORIGIN, compromiseEvents(), clerk, auditor));
         Log recorded = log(second, genuine);
         assertThat(new ReceiptVerifier(trustWithOfficers(recorded)).verify(recorded.underFirst()))
                 .isEqualTo(new ReceiptVerdict.KeyRevoked(first.verifierKey().text(), Optional.of(NOW)));
@@ -241,21 +255,28 @@ class KeyAuthorityTest {
         // other events are ignored: a new key, or a retirement at an unproven index
         List<KeyEvent> end = List.of(new KeyEvent.Retired(first.verifierKey()));
         for (List<KeyEvent> other : List.of(additionEvents(), end)) {
-            Log unknown = log(second, KeyChangeRecordFixture.record(other, KeyChangeRecordFixture.approvals(ORIGIN, other, clerk, auditor)));
+            Log unknown = log(
+                    second,
+                    KeyChangeRecordFixture.record(
+                            other, KeyChangeRecordFixture.approvals(ORIGIN, other, clerk, auditor)));
             assertThat(trustWithOfficers(unknown).logs()).containsExactly(first.verifierKey());
             assertThat(trustWithOfficers(unknown).revocations()).isEqualTo(KeyRevocations.NONE);
         }
         // a forged entry does not revoke a key either
-        for (KeyChangeRecordFixture.Forgery forged : KeyChangeRecordFixture.forgeries(ORIGIN, compromiseEvents(), additionEvents(), List.of(clerk, auditor), attacker)) {
+        for (KeyChangeRecordFixture.Forgery forged : KeyChangeRecordFixture.forgeries(
+                ORIGIN, compromiseEvents(), additionEvents(), List.of(clerk, auditor), attacker)) {
             Log log = log(second, forged.record());
-            assertThat(trustWithOfficers(log).revocations()).as(forged.description()).isEqualTo(KeyRevocations.NONE);
+            assertThat(trustWithOfficers(log).revocations())
+                    .as(forged.description())
+                    .isEqualTo(KeyRevocations.NONE);
         }
     }
 
     /** An unknown key cannot prove an entry's index, so former officers could backdate it into their term. */
     @Test
     void formerOfficerCannotDeclareACompromise() throws MalformedTextException {
-        String authorization = KeyChangeRecordFixture.record(compromiseEvents(), KeyChangeRecordFixture.approvals(ORIGIN, compromiseEvents(), clerk, auditor));
+        String authorization = KeyChangeRecordFixture.record(
+                compromiseEvents(), KeyChangeRecordFixture.approvals(ORIGIN, compromiseEvents(), clerk, auditor));
         Log unproven = log(second, authorization);
         Log proven = log(authorization);
         for (String auditorToo : List.of("", "until 100 ")) {

@@ -58,7 +58,11 @@ public final class KeyChangeRecordFixture {
      * @param attacker the attacker's own key, under an officer's name
      */
     public static List<Forgery> forgeries(
-            String origin, List<KeyEvent> events, List<KeyEvent> other, List<FileSigningKey> officers, FileSigningKey attacker) {
+            String origin,
+            List<KeyEvent> events,
+            List<KeyEvent> other,
+            List<FileSigningKey> officers,
+            FileSigningKey attacker) {
         List<Approval> genuine = approvals(origin, events, officers.toArray(FileSigningKey[]::new));
         List<Forgery> all = new ArrayList<>();
         all.add(new Forgery("nobody", record(events, List.of())));
@@ -66,7 +70,8 @@ public final class KeyChangeRecordFixture {
         for (String unreadable : List.of("null", "\"all\"", "{}", "[1]", "[null]", "[{}]", "[[]]", "7")) {
             all.add(new Forgery("authority " + unreadable, record(events, unreadable)));
         }
-        all.add(new Forgery("a stranger in an officer's name", record(events, approvals(origin, events, attacker, attacker))));
+        all.add(new Forgery(
+                "a stranger in an officer's name", record(events, approvals(origin, events, attacker, attacker))));
         all.add(new Forgery("of something else", record(events, approvals(origin, other, toArray(officers)))));
         all.add(new Forgery("for another log", record(events, approvals(origin + "2", events, toArray(officers)))));
         all.add(new Forgery("under what was not ordered", record(other, genuine)));
@@ -78,25 +83,39 @@ public final class KeyChangeRecordFixture {
             if (genuine.size() > 1) {
                 all.add(new Forgery(
                         "swapped " + i,
-                        recordWithChangedApproval(events, genuine, position, line -> new Approval(line.key(), next.signature()))));
+                        recordWithChangedApproval(
+                                events, genuine, position, line -> new Approval(line.key(), next.signature()))));
                 all.add(new Forgery("twice " + i, record(events, List.of(own, own))));
                 all.add(new Forgery("alone " + i, record(events, List.of(own))));
-                all.add(new Forgery("with a stranger " + i, record(events, List.of(own, approval(attacker, origin, events)))));
+                all.add(new Forgery(
+                        "with a stranger " + i, record(events, List.of(own, approval(attacker, origin, events)))));
             }
             all.add(new Forgery(
-                    "shorter " + i, recordWithChangedApproval(events, genuine, position, line -> withSignature(line, Arrays.copyOf(bytes, 63)))));
-            all.add(new Forgery("empty " + i, recordWithChangedApproval(events, genuine, position, line -> new Approval(line.key(), ""))));
-            all.add(new Forgery("no base64 " + i, recordWithChangedApproval(events, genuine, position, line -> new Approval(line.key(), "!"))));
+                    "shorter " + i,
+                    recordWithChangedApproval(
+                            events, genuine, position, line -> withSignature(line, Arrays.copyOf(bytes, 63)))));
             all.add(new Forgery(
-                    "no key " + i, recordWithChangedApproval(events, genuine, position, line -> new Approval("x", line.signature()))));
+                    "empty " + i,
+                    recordWithChangedApproval(events, genuine, position, line -> new Approval(line.key(), ""))));
+            all.add(new Forgery(
+                    "no base64 " + i,
+                    recordWithChangedApproval(events, genuine, position, line -> new Approval(line.key(), "!"))));
+            all.add(new Forgery(
+                    "no key " + i,
+                    recordWithChangedApproval(events, genuine, position, line -> new Approval("x", line.signature()))));
             all.add(new Forgery(
                     "a stranger's key " + i,
-                    recordWithChangedApproval(events, genuine, position, line -> new Approval(key(attacker).text(), line.signature()))));
+                    recordWithChangedApproval(
+                            events,
+                            genuine,
+                            position,
+                            line -> new Approval(key(attacker).text(), line.signature()))));
             for (int bit = 0; bit < 512; bit += 37) {
                 byte[] flipped = bytes.clone();
                 flipped[bit / 8] ^= (byte) (1 << bit % 8);
                 all.add(new Forgery(
-                        "bit " + bit + " of " + i, recordWithChangedApproval(events, genuine, position, line -> withSignature(line, flipped))));
+                        "bit " + bit + " of " + i,
+                        recordWithChangedApproval(events, genuine, position, line -> withSignature(line, flipped))));
             }
         }
         return all;
@@ -110,7 +129,8 @@ public final class KeyChangeRecordFixture {
         return new Approval(line.key(), Base64.getEncoder().encodeToString(signature));
     }
 
-    private static String recordWithChangedApproval(List<KeyEvent> events, List<Approval> genuine, int position, UnaryOperator<Approval> change) {
+    private static String recordWithChangedApproval(
+            List<KeyEvent> events, List<Approval> genuine, int position, UnaryOperator<Approval> change) {
         List<Approval> lines = new ArrayList<>(genuine);
         lines.set(position, change.apply(lines.get(position)));
         return record(events, lines);

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
-import org.chancery.ledger.log.FileSigningKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,8 +90,10 @@ class KeyHistoryTest {
                         cosignByBoth(receipt(RETIRED + 2, RETIRED + 3, second, AFTER), AFTER))));
         assertThat(verify(cosignByBoth(receipt(3, 8, first, BEFORE), BEFORE), trust))
                 .isInstanceOf(ReceiptVerdict.Valid.class);
-        ReceiptVerdict stolen = new ReceiptVerdict.KeyRevoked(first.verifierKey().text(), Optional.of(THEFT));
-        assertThat(verify(cosignByBoth(receipt(3, 8, first, AFTER), AFTER), trust)).isEqualTo(stolen);
+        ReceiptVerdict stolen =
+                new ReceiptVerdict.KeyRevoked(first.verifierKey().text(), Optional.of(THEFT));
+        assertThat(verify(cosignByBoth(receipt(3, 8, first, AFTER), AFTER), trust))
+                .isEqualTo(stolen);
         assertThat(verify(cosignByBoth(receipt(3, 8, first, BEFORE), THEFT), trust))
                 .isEqualTo(stolen);
         // the same entry under the current key
@@ -103,9 +105,11 @@ class KeyHistoryTest {
     @Test
     void thiefCannotBackdate() {
         append(event(new KeyEvent.Compromised(first.verifierKey(), THEFT)));
-        KeyHistory history = new KeyHistory(List.of(cosignByBoth(receipt(RETIRED + 2, RETIRED + 3, second, AFTER), AFTER)));
+        KeyHistory history =
+                new KeyHistory(List.of(cosignByBoth(receipt(RETIRED + 2, RETIRED + 3, second, AFTER), AFTER)));
         VerifierTrust trust = witnessedTrustOf(second).withHistory(history);
-        ReceiptVerdict stolen = new ReceiptVerdict.KeyRevoked(first.verifierKey().text(), Optional.of(THEFT));
+        ReceiptVerdict stolen =
+                new ReceiptVerdict.KeyRevoked(first.verifierKey().text(), Optional.of(THEFT));
         LogStore forged = LogStore.open(directory.resolve("forged"));
         forged.append(new UUID(1, 1), 1, 1, utf8("{\"granted\":\"everything\"}"), new byte[0]);
         String receipt =
@@ -134,23 +138,27 @@ class KeyHistoryTest {
         String succession =
                 ReceiptFactory.of(forged, 0, first.sign(forged.head(), BEFORE)).text();
         String theft = cosignByBoth(receipt(RETIRED + 2, RETIRED + 3, second, AFTER), AFTER);
-        String granted =
-                ReceiptFactory.of(forged, 0, attackerKey.sign(forged.head(), AFTER)).text();
+        String granted = ReceiptFactory.of(forged, 0, attackerKey.sign(forged.head(), AFTER))
+                .text();
         for (List<String> order : List.of(List.of(succession, theft), List.of(theft, succession))) {
             VerifierTrust trust = witnessedTrustOf(second).withHistory(new KeyHistory(order));
             assertThat(verify(cosignByBoth(granted, AFTER), trust)).isInstanceOf(ReceiptVerdict.UnknownSigner.class);
-            VerifierTrust both =
-                    VerifierTrust.of(List.of(first.verifierKey(), second.verifierKey())).withHistory(new KeyHistory(order));
+            VerifierTrust both = VerifierTrust.of(List.of(first.verifierKey(), second.verifierKey()))
+                    .withHistory(new KeyHistory(order));
             assertThat(verify(granted, both)).isInstanceOf(ReceiptVerdict.UnknownSigner.class);
         }
         // a verifier that requires witnesses rejects the attacker's key even before the theft is known
         assertThat(verify(
-                        cosignByBoth(granted, AFTER), witnessedTrustOf(first).withHistory(new KeyHistory(List.of(succession)))))
+                        cosignByBoth(granted, AFTER),
+                        witnessedTrustOf(first).withHistory(new KeyHistory(List.of(succession)))))
                 .isInstanceOf(ReceiptVerdict.UnknownSigner.class);
         // a forged retirement does not make a key trusted either
         forged.append(new UUID(1, 2), 1, 2, utf8(event(new KeyEvent.Retired(attackerKey.verifierKey()))), new byte[0]);
-        String ended = ReceiptFactory.of(forged, 1, first.sign(forged.head(), BEFORE)).text();
-        assertThat(witnessedTrustOf(first).withHistory(new KeyHistory(List.of(ended))).logs())
+        String ended =
+                ReceiptFactory.of(forged, 1, first.sign(forged.head(), BEFORE)).text();
+        assertThat(witnessedTrustOf(first)
+                        .withHistory(new KeyHistory(List.of(ended)))
+                        .logs())
                 .containsExactly(first.verifierKey());
         forged.close();
     }
@@ -158,8 +166,10 @@ class KeyHistoryTest {
     /** SM2 keys are linked in both directions by SM2 signatures, never by Ed25519 alone. */
     @Test
     void requiredSm2IsSatisfiedByTheSuccessorKey() {
-        FileSigningKey early = LogSigningKeys.openAdditional(directory.resolve("early.p12"), ORIGIN, SignatureAlgorithm.SM2);
-        FileSigningKey late = LogSigningKeys.openAdditional(directory.resolve("late.p12"), ORIGIN, SignatureAlgorithm.SM2);
+        FileSigningKey early =
+                LogSigningKeys.openAdditional(directory.resolve("early.p12"), ORIGIN, SignatureAlgorithm.SM2);
+        FileSigningKey late =
+                LogSigningKeys.openAdditional(directory.resolve("late.p12"), ORIGIN, SignatureAlgorithm.SM2);
         LogSigningKeys before = second.withKey(early);
         LogSigningKeys after = second.withKey(late);
         VerifierKey first = before.verifierKeys().getLast();
@@ -172,7 +182,8 @@ class KeyHistoryTest {
         String fresh = receipt(3, retired + 1, after, AFTER);
         KeyHistory rotated = new KeyHistory(List.of(bridge, end));
         for (VerifierKey known : List.of(first, next)) {
-            VerifierTrust trust = VerifierTrust.of(List.of(second.verifierKey(), known)).withRequiredAlgorithms(Set.of(SignatureAlgorithm.SM2));
+            VerifierTrust trust = VerifierTrust.of(List.of(second.verifierKey(), known))
+                    .withRequiredAlgorithms(Set.of(SignatureAlgorithm.SM2));
             assertThat(verify(known.equals(first) ? fresh : old, trust)).isInstanceOf(ReceiptVerdict.NotSigned.class);
             assertThat(verify(old, trust.withHistory(rotated))).isInstanceOf(ReceiptVerdict.Valid.class);
             assertThat(verify(fresh, trust.withHistory(rotated))).isInstanceOf(ReceiptVerdict.Valid.class);
@@ -181,7 +192,8 @@ class KeyHistoryTest {
                     .isInstanceOf(ReceiptVerdict.NotSigned.class);
         }
         String bare = receipt(added, added + 1, second, BEFORE);
-        VerifierTrust demanding = VerifierTrust.of(List.of(second.verifierKey(), first)).withRequiredAlgorithms(Set.of(SignatureAlgorithm.SM2));
+        VerifierTrust demanding = VerifierTrust.of(List.of(second.verifierKey(), first))
+                .withRequiredAlgorithms(Set.of(SignatureAlgorithm.SM2));
         assertThat(verify(fresh, demanding.withHistory(new KeyHistory(List.of(bare)))))
                 .isInstanceOf(ReceiptVerdict.NotSigned.class);
     }

@@ -40,7 +40,8 @@ class LogSignatureCheckTest {
     private static LogSigningKeys withAdditionalKeys(LogSigningKeys main, Path directory) {
         LogSigningKeys all = main;
         for (SignatureAlgorithm each : List.of(SignatureAlgorithm.P256, SignatureAlgorithm.SM2)) {
-            all = all.withKey(LogSigningKeys.openAdditional(directory.resolve(each.label() + ".p12"), ReceiptFixture.ORIGIN, each));
+            all = all.withKey(LogSigningKeys.openAdditional(
+                    directory.resolve(each.label() + ".p12"), ReceiptFixture.ORIGIN, each));
         }
         return all;
     }
@@ -81,17 +82,21 @@ class LogSignatureCheckTest {
         // a signature by an untrusted key does not count
         assertThat(verify(genuine, trustRequiring(Set.of(SignatureAlgorithm.SM2), ed25519)))
                 .isEqualTo(new ReceiptVerdict.NotSigned(List.of("sm2")));
-        assertThat(verify(receiptWithout(sm2), trustRequiring(Set.of(SignatureAlgorithm.SM2, SignatureAlgorithm.P256), ed25519)))
+        assertThat(verify(
+                        receiptWithout(sm2),
+                        trustRequiring(Set.of(SignatureAlgorithm.SM2, SignatureAlgorithm.P256), ed25519)))
                 .isEqualTo(new ReceiptVerdict.NotSigned(List.of("p-256", "sm2")));
         // SM2 can also be required by trusting only the SM2 key
-        assertThat(verify(receiptWithout(sm2), VerifierTrust.of(List.of(sm2)))).isInstanceOf(ReceiptVerdict.UnknownSigner.class);
+        assertThat(verify(receiptWithout(sm2), VerifierTrust.of(List.of(sm2))))
+                .isInstanceOf(ReceiptVerdict.UnknownSigner.class);
     }
 
     @Test
     void furtherAlgorithmsDoNotTakeThePlaceOfEd25519() {
         assertThat(verify(receiptWithout(ed25519), VerifierTrust.of(List.of(ed25519, p256, sm2))))
                 .isInstanceOf(ReceiptVerdict.UnknownSigner.class);
-        assertThat(verify(receiptWithout(ed25519), VerifierTrust.of(List.of(p256, sm2)))).isInstanceOf(ReceiptVerdict.Valid.class);
+        assertThat(verify(receiptWithout(ed25519), VerifierTrust.of(List.of(p256, sm2))))
+                .isInstanceOf(ReceiptVerdict.Valid.class);
     }
 
     @Test
@@ -116,7 +121,9 @@ class LogSignatureCheckTest {
                     assertThat(verify(receiptWith(alterSignature(named, own -> borrowed)), VerifierTrust.of(all)))
                             .as("%s as %s", signing.algorithm(), named.algorithm())
                             .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.CHECKPOINT));
-                    assertThat(verify(receiptWith(List.of(withKeyId(signatureOf(signing), named.keyId()))), VerifierTrust.of(List.of(named))))
+                    assertThat(verify(
+                                    receiptWith(List.of(withKeyId(signatureOf(signing), named.keyId()))),
+                                    VerifierTrust.of(List.of(named))))
                             .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.CHECKPOINT));
                 }
             }
@@ -126,12 +133,14 @@ class LogSignatureCheckTest {
     @Test
     void foreignKeysWithTheSameNameAreNotTrusted() {
         LogSigningKeys foreign = withAdditionalKeys(
-                LogSigningKeys.open(directory.resolve("f").resolve("log.p12"), ReceiptFixture.ORIGIN), directory.resolve("f"));
+                LogSigningKeys.open(directory.resolve("f").resolve("log.p12"), ReceiptFixture.ORIGIN),
+                directory.resolve("f"));
         List<VerifierKey> trusted = key.verifierKeys();
         List<SignedNote.Signature> forged = noteOf(
                         foreign.sign(log.store.head(), ReceiptFixture.SIGNED).note())
                 .signatures();
-        assertThat(verify(receiptWith(forged), VerifierTrust.of(trusted))).isInstanceOf(ReceiptVerdict.UnknownSigner.class);
+        assertThat(verify(receiptWith(forged), VerifierTrust.of(trusted)))
+                .isInstanceOf(ReceiptVerdict.UnknownSigner.class);
         // foreign signatures next to genuine ones are ignored
         List<SignedNote.Signature> mixed =
                 new ArrayList<>(genuine.checkpoint().note().signatures());
@@ -152,7 +161,8 @@ class LogSignatureCheckTest {
         List<SignedNote.Signature> reversed =
                 new ArrayList<>(genuine.checkpoint().note().signatures());
         Collections.reverse(reversed);
-        assertThat(verify(receiptWith(reversed), VerifierTrust.of(key.verifierKeys()))).isInstanceOf(ReceiptVerdict.Valid.class);
+        assertThat(verify(receiptWith(reversed), VerifierTrust.of(key.verifierKeys())))
+                .isInstanceOf(ReceiptVerdict.Valid.class);
     }
 
     private interface Change {

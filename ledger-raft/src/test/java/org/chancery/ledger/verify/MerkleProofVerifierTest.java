@@ -90,20 +90,27 @@ class MerkleProofVerifierTest {
                 TreeHead head = new TreeHead(size, tree.root(size));
                 Hash leaf = leafHashes.get(index);
                 List<Hash> proof = tree.inclusion(index, size);
-                assertThat(MerkleProofVerifier.verifyInclusion(index, leaf, proof, head)).isTrue();
+                assertThat(MerkleProofVerifier.verifyInclusion(index, leaf, proof, head))
+                        .isTrue();
                 for (long wrong : new long[] {index - 1, index + 1, index ^ 2, -1, size, Long.MIN_VALUE}) {
                     if (wrong != index) {
-                        assertRejected(MerkleProofVerifier.verifyInclusion(wrong, leaf, proof, head), "index", index, size);
+                        assertRejected(
+                                MerkleProofVerifier.verifyInclusion(wrong, leaf, proof, head), "index", index, size);
                         corrupted++;
                     }
                 }
                 for (long wrong : new long[] {size * 2L, size / 2, 0, -1, Long.MAX_VALUE}) {
-                    boolean accepted = MerkleProofVerifier.verifyInclusion(index, leaf, proof, new TreeHead(wrong, head.root()));
+                    boolean accepted =
+                            MerkleProofVerifier.verifyInclusion(index, leaf, proof, new TreeHead(wrong, head.root()));
                     assertRejected(accepted && changesPath(index, size, wrong), "size " + wrong, index, size);
                     corrupted++;
                 }
                 for (Hash root : List.of(EMPTY_ROOT, GARBAGE)) {
-                    assertRejected(MerkleProofVerifier.verifyInclusion(index, leaf, proof, new TreeHead(size, root)), "root", index, size);
+                    assertRejected(
+                            MerkleProofVerifier.verifyInclusion(index, leaf, proof, new TreeHead(size, root)),
+                            "root",
+                            index,
+                            size);
                     assertRejected(MerkleProofVerifier.verifyInclusion(index, root, proof, head), "leaf", index, size);
                     corrupted += 2;
                 }
@@ -132,19 +139,36 @@ class MerkleProofVerifierTest {
                 TreeHead older = new TreeHead(from, tree.root(from));
                 TreeHead newer = new TreeHead(to, tree.root(to));
                 List<Hash> proof = tree.consistency(from, to);
-                assertThat(MerkleProofVerifier.verifyConsistency(older, newer, proof)).isTrue();
+                assertThat(MerkleProofVerifier.verifyConsistency(older, newer, proof))
+                        .isTrue();
                 for (Hash root : List.of(EMPTY_ROOT, GARBAGE)) {
-                    assertRejected(MerkleProofVerifier.verifyConsistency(new TreeHead(from, root), newer, proof), "older root", from, to);
-                    assertRejected(MerkleProofVerifier.verifyConsistency(older, new TreeHead(to, root), proof), "newer root", from, to);
+                    assertRejected(
+                            MerkleProofVerifier.verifyConsistency(new TreeHead(from, root), newer, proof),
+                            "older root",
+                            from,
+                            to);
+                    assertRejected(
+                            MerkleProofVerifier.verifyConsistency(older, new TreeHead(to, root), proof),
+                            "newer root",
+                            from,
+                            to);
                     corrupted += 2;
                 }
                 if (from < to) {
                     assertRejected(MerkleProofVerifier.verifyConsistency(newer, older, proof), "swapped", from, to);
-                    assertRejected(MerkleProofVerifier.verifyConsistency(older, new TreeHead(from, newer.root()), proof), "size", from, to);
+                    assertRejected(
+                            MerkleProofVerifier.verifyConsistency(older, new TreeHead(from, newer.root()), proof),
+                            "size",
+                            from,
+                            to);
                     corrupted += 2;
                 }
                 for (long wrong : new long[] {0, -1, to + 1L, Long.MIN_VALUE}) {
-                    assertRejected(MerkleProofVerifier.verifyConsistency(new TreeHead(wrong, older.root()), newer, proof), "older", from, to);
+                    assertRejected(
+                            MerkleProofVerifier.verifyConsistency(new TreeHead(wrong, older.root()), newer, proof),
+                            "older",
+                            from,
+                            to);
                     corrupted++;
                 }
                 for (List<Hash> wrong : corruptedProofs(proof, older.root())) {
@@ -160,10 +184,13 @@ class MerkleProofVerifierTest {
     void treeWithoutLeavesProvesNothing() {
         TreeHead empty = new TreeHead(0, EMPTY_ROOT);
         TreeHead one = new TreeHead(1, tree.root(1));
-        assertThat(MerkleProofVerifier.verifyConsistency(empty, empty, List.of())).isFalse();
+        assertThat(MerkleProofVerifier.verifyConsistency(empty, empty, List.of()))
+                .isFalse();
         assertThat(MerkleProofVerifier.verifyConsistency(empty, one, List.of())).isFalse();
-        assertThat(MerkleProofVerifier.verifyConsistency(empty, one, List.of(one.root()))).isFalse();
-        assertThat(MerkleProofVerifier.verifyInclusion(0, EMPTY_ROOT, List.of(), empty)).isFalse();
+        assertThat(MerkleProofVerifier.verifyConsistency(empty, one, List.of(one.root())))
+                .isFalse();
+        assertThat(MerkleProofVerifier.verifyInclusion(0, EMPTY_ROOT, List.of(), empty))
+                .isFalse();
         assertThat(MerkleProofVerifier.verifyInclusion(0, EMPTY_ROOT, List.of(), new TreeHead(1, EMPTY_ROOT)))
                 .as("a single leaf's hash is the root, whoever claims it: the caller hashes the leaf")
                 .isTrue();

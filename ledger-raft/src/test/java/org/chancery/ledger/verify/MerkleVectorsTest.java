@@ -30,7 +30,10 @@ class MerkleVectorsTest {
                     && leaf.isPresent()
                     && vector.proof().isPresent()
                     && MerkleProofVerifier.verifyInclusion(
-                            vector.first(), leaf.get(), vector.proof().get(), new TreeHead(vector.second(), root.get()));
+                            vector.first(),
+                            leaf.get(),
+                            vector.proof().get(),
+                            new TreeHead(vector.second(), root.get()));
         });
     }
 
@@ -103,6 +106,7 @@ class MerkleVectorsTest {
 
     /** Some vectors use text as roots, where only equality matters. Such text is replaced by its hash. */
     private static Hash root(byte[] bytes) {
-        return new Hash(bytes.length == Hash.LENGTH ? bytes : MerkleHasher.sha256().digest(bytes));
+        return new Hash(
+                bytes.length == Hash.LENGTH ? bytes : MerkleHasher.sha256().digest(bytes));
     }
 }

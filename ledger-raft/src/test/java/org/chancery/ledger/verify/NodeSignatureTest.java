@@ -28,7 +28,8 @@ class NodeSignatureTest {
     private Path directory;
 
     private String signedRecord(NodeSigningKey.Algorithm algorithm) {
-        var signature = NodeSigningKey.fromFile(directory, "engine-1", algorithm).sign(utf8(RECORD));
+        var signature =
+                NodeSigningKey.fromFile(directory, "engine-1", algorithm).sign(utf8(RECORD));
         return RECORD.replace(
                 "\"term\"",
                 "\"signature\":{\"algorithm\":\"" + signature.get("algorithm") + "\",\"key\":\"" + signature.get("key")
@@ -61,7 +62,8 @@ class NodeSignatureTest {
         String record = signedRecord(algorithm);
         assertThat(verify(record)).isInstanceOf(ReceiptVerdict.Valid.class);
         assertThat(NodeSignature.findValid(record).map(NodeSignature::key).map(VerifierKey::text))
-                .hasValue(NodeSigningKey.fromFile(directory, "engine-1", algorithm).text());
+                .hasValue(NodeSigningKey.fromFile(directory, "engine-1", algorithm)
+                        .text());
         ReceiptVerdict forged = new ReceiptVerdict.Altered(ReceiptVerdict.Part.NODE);
         assertThat(verify(record.replace("\"v\":3", "\"v\":4"))).isEqualTo(forged);
         assertThat(verify(record.replace("\"node\":\"engine-1\"", "\"node\":\"engine-2\"")))
@@ -82,7 +84,9 @@ class NodeSignatureTest {
                 .contains("recorded by node engine-1, signed with SM2 with SM3: engine-1+");
         assertThat(commandOutput(Locale.SIMPLIFIED_CHINESE, signedRecord(NodeSigningKey.Algorithm.P256)))
                 .contains("由节点 engine-1 记录并签名（P-256 与 SHA-256）: engine-1+");
-        assertThat(commandOutput(Locale.ENGLISH, signedRecord(NodeSigningKey.Algorithm.SM2).replace("\"v\":3", "\"v\":4")))
+        assertThat(commandOutput(
+                        Locale.ENGLISH,
+                        signedRecord(NodeSigningKey.Algorithm.SM2).replace("\"v\":3", "\"v\":4")))
                 .contains("the signature of the node that made the record is not valid");
     }
 

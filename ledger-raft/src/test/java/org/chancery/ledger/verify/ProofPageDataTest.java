@@ -79,7 +79,8 @@ class ProofPageDataTest {
         KeyHistory rotated = new KeyHistory(List.of(bridge, end));
         byte[] after = toBytes(pageSignedBy(next, rotated));
         assertThat(verify(after, VerifierTrust.of(List.of(old)))).isInstanceOf(ReceiptVerdict.ValidCase.class);
-        assertThat(verify(after, VerifierTrust.of(List.of(next.verifierKey())))).isInstanceOf(ReceiptVerdict.ValidCase.class);
+        assertThat(verify(after, VerifierTrust.of(List.of(next.verifierKey()))))
+                .isInstanceOf(ReceiptVerdict.ValidCase.class);
         assertThat(verify(toBytes(pageSignedBy(next, KeyHistory.NONE)), VerifierTrust.of(List.of(old))))
                 .isInstanceOf(ReceiptVerdict.UnknownSigner.class);
 
@@ -105,7 +106,8 @@ class ProofPageDataTest {
     @Test
     void embeddedHistoryHasOneCanonicalForm() {
         KeyHistory history = new KeyHistory(List.of("a", "b"));
-        assertThatThrownBy(() -> pageSignedBy(log.key, history, Optional.empty()).render())
+        assertThatThrownBy(
+                        () -> pageSignedBy(log.key, history, Optional.empty()).render())
                 .isInstanceOf(IllegalArgumentException.class);
         String block = extractData(pageSignedBy(log.key, history).render());
         assertThat(log.verifier().verify(pageWithData(block))).isInstanceOf(ReceiptVerdict.ValidCase.class);

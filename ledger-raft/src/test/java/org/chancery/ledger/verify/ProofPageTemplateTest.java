@@ -66,9 +66,7 @@ class ProofPageTemplateTest {
         });
         assertThat(Stream.of(ReceiptVerdict.Part.values()).map(part -> "altered." + part))
                 .allMatch(english::containsKey);
-        assertThat(scriptErrorCodes())
-                .hasSizeGreaterThan(10)
-                .allMatch(code -> english.containsKey("flaw." + code));
+        assertThat(scriptErrorCodes()).hasSizeGreaterThan(10).allMatch(code -> english.containsKey("flaw." + code));
         assertThat(script).contains(english.get("altered.FIELD").toString());
         assertThat(script).contains(chinese.get("altered.FIELD").toString());
     }

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.BatchMerkleTree;
-import org.chancery.ledger.ReceiptReading;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.ReceiptReading;
 import org.chancery.ledger.Salt;
+import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -67,7 +67,8 @@ class ReadingReceiptTest {
                 main.store,
                 "{\"transitions\":[{\"checkpoint\":\"" + checkpoint
                         + "\",\"proof\":[],\"type\":\"anchored\"}],\"v\":3}");
-        return ReceiptFactory.ofSideLedger(side, index, anchor, ReceiptFactory.of(main.store, anchorIndex, main.checkpoint(anchorIndex + 1)));
+        return ReceiptFactory.ofSideLedger(
+                side, index, anchor, ReceiptFactory.of(main.store, anchorIndex, main.checkpoint(anchorIndex + 1)));
     }
 
     private static long append(LogStore store, String record) {

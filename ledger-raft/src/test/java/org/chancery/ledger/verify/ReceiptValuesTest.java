@@ -55,9 +55,12 @@ class ReceiptValuesTest {
                 new CommittedValue(
                         0,
                         "id",
-                        Optional.of(new Disclosure(salt, COMMITMENT, Optional.of(new PersonalField("EST-1", salt, "650102"))))),
-                new CommittedValue(2, "capital", Optional.of(new Disclosure(salt, "string:1000000.00", Optional.empty()))),
-                new CommittedValue(2, "name", Optional.of(new Disclosure(salt, "string:云杉 \"<b>\"\n", Optional.empty()))),
+                        Optional.of(new Disclosure(
+                                salt, COMMITMENT, Optional.of(new PersonalField("EST-1", salt, "650102"))))),
+                new CommittedValue(
+                        2, "capital", Optional.of(new Disclosure(salt, "string:1000000.00", Optional.empty()))),
+                new CommittedValue(
+                        2, "name", Optional.of(new Disclosure(salt, "string:云杉 \"<b>\"\n", Optional.empty()))),
                 new CommittedValue(
                         2, "scope", Optional.of(new Disclosure(salt, "string:[\"software\"]", Optional.empty()))));
         receipt = append(record("OPEN", commitments(values)), values);
@@ -69,7 +72,8 @@ class ReceiptValuesTest {
     }
 
     private static String commitments(List<CommittedValue> values) {
-        return "{" + commitmentsJson(values.subList(0, 1)) + ",\"type\":\"entered\"},{\"element\":\"start\",\"type\":\"passed\"},{"
+        return "{" + commitmentsJson(values.subList(0, 1))
+                + ",\"type\":\"entered\"},{\"element\":\"start\",\"type\":\"passed\"},{"
                 + commitmentsJson(values.subList(1, 4)) + ",\"type\":\"variable\"},";
     }
 
@@ -96,7 +100,8 @@ class ReceiptValuesTest {
         LogStore store = log.store;
         long index = store.head().size();
         store.append(new java.util.UUID(8, index), 3, index, record.getBytes(StandardCharsets.UTF_8), new byte[] {1});
-        return ReceiptFactory.of(store, index, log.checkpoint(store.head().size())).withValues(disclosed);
+        return ReceiptFactory.of(store, index, log.checkpoint(store.head().size()))
+                .withValues(disclosed);
     }
 
     private ReceiptVerdict verify(String text) {
@@ -111,7 +116,8 @@ class ReceiptValuesTest {
     void receiptIsValidWithAllSomeOrNoValuesDisclosed() {
         assertThat(verify(receipt.text()))
                 .isInstanceOfSatisfying(
-                        ReceiptVerdict.Valid.class, valid -> assertThat(valid.values()).hasSize(4));
+                        ReceiptVerdict.Valid.class,
+                        valid -> assertThat(valid.values()).hasSize(4));
         for (int hidden = 0; hidden < values.size(); hidden++) {
             int at = hidden;
             assertThat(verifyWithValues(list -> {
@@ -128,7 +134,8 @@ class ReceiptValuesTest {
         String text = receipt.text();
         assertThat(verify(text.replace("string:1000000.00", "string:9000000.00")))
                 .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.FIELD, "capital"));
-        assertThat(verify(text.replace("650102", "650103"))).isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.FIELD, "id"));
+        assertThat(verify(text.replace("650102", "650103")))
+                .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.FIELD, "id"));
         assertThat(verifyWithValues(list -> {
                     list.remove(2);
                     return list;
@@ -142,7 +149,9 @@ class ReceiptValuesTest {
                 }))
                 .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.FIELD_ADDED, "scope"));
         CommittedValue other = new CommittedValue(
-                2, "capital", Optional.of(new Disclosure(new Salt(new byte[16]), "string:1000000.00", Optional.empty())));
+                2,
+                "capital",
+                Optional.of(new Disclosure(new Salt(new byte[16]), "string:1000000.00", Optional.empty())));
         assertThat(verifyWithValues(list -> {
                     list.set(1, other);
                     return list;
@@ -228,7 +237,8 @@ class ReceiptValuesTest {
         for (List<VerifierKey> known : List.of(
                 List.of(log.key.verifierKey(), other.verifierKey()),
                 List.of(other.verifierKey(), log.key.verifierKey()))) {
-            assertThat(new ReceiptVerifier(known).verify(both)).isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.CHECKPOINT));
+            assertThat(new ReceiptVerifier(known).verify(both))
+                    .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.CHECKPOINT));
         }
     }
 
@@ -239,7 +249,8 @@ class ReceiptValuesTest {
         ReceiptVerdict.Valid second = (ReceiptVerdict.Valid) verify(later.text());
         byte[] bytes = receipt.text().getBytes(StandardCharsets.UTF_8);
         assertThat(log.verifier().verify(bytes, List.of(second)))
-                .isEqualTo(new ReceiptVerdict.Revoked(first, "GRANTED", java.time.Instant.parse("2026-11-24T01:00:00Z"), 6));
+                .isEqualTo(new ReceiptVerdict.Revoked(
+                        first, "GRANTED", java.time.Instant.parse("2026-11-24T01:00:00Z"), 6));
         assertThat(log.verifier().verify(later.text().getBytes(StandardCharsets.UTF_8), List.of(first)))
                 .isEqualTo(second);
         Receipt same = append(record("OPEN", ""), List.of());
@@ -258,7 +269,8 @@ class ReceiptValuesTest {
         Receipt both = append(twoCaseRecord("c1", "REFUSED", "c2", "GRANTED"), List.of());
         assertThat(log.verifier().verify(bytes, List.of((ReceiptVerdict.Valid) verify(both.text()))))
                 .as("the case's own transition counts, not the last of the record")
-                .isEqualTo(new ReceiptVerdict.Revoked(first, "REFUSED", java.time.Instant.parse("2026-11-24T01:00:00Z"), 6));
+                .isEqualTo(new ReceiptVerdict.Revoked(
+                        first, "REFUSED", java.time.Instant.parse("2026-11-24T01:00:00Z"), 6));
         Receipt others = append(twoCaseRecord("c3", "REFUSED", "c2", "REFUSED"), List.of());
         ReceiptVerdict.Valid foreign = (ReceiptVerdict.Valid) verify(others.text());
         assertThat(log.verifier().verify(bytes, List.of(foreign))).isEqualTo(first);

@@ -157,7 +157,8 @@ class ReceiptVerifierTest {
         SignedNote.Signature claimed =
                 new SignedNote.Signature(signature.name(), log.key.verifierKey().keyId(), signature.bytes());
         String forged = text(receipt).replace(signature.line(), claimed.line());
-        assertThat(log.verifier().verify(bytes(forged))).isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.CHECKPOINT));
+        assertThat(log.verifier().verify(bytes(forged)))
+                .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.CHECKPOINT));
         assertThat(new ReceiptVerifier(List.of()).verify(log.receipt(17)))
                 .isEqualTo(new ReceiptVerdict.UnknownSigner(ReceiptFixture.ORIGIN));
         assertThat(new ReceiptVerifier(List.of(foreign.verifierKey(), log.key.verifierKey())).verify(receipt))
@@ -188,7 +189,8 @@ class ReceiptVerifierTest {
         assertThat(log.verifier().verify(bytes(receipt + own)))
                 .as("the log signs once")
                 .isInstanceOfSatisfying(
-                        ReceiptVerdict.Malformed.class, m -> assertThat(m.error()).isEqualTo(FormatError.BAD_SIGNATURE_LINE));
+                        ReceiptVerdict.Malformed.class,
+                        m -> assertThat(m.error()).isEqualTo(FormatError.BAD_SIGNATURE_LINE));
     }
 
     @Test
@@ -208,8 +210,9 @@ class ReceiptVerifierTest {
                         ReceiptVerdict.Valid.class,
                         valid -> assertThat(valid.witnesses().signed())
                                 .containsOnlyKeys("court.example", "office.example"));
-        String later =
-                both.replace(court.signatureLine(bare, 1_700_000_000), court.lineWithClaimedTime(bare, 1_800_000_000, 1_700_000_000));
+        String later = both.replace(
+                court.signatureLine(bare, 1_700_000_000),
+                court.lineWithClaimedTime(bare, 1_800_000_000, 1_700_000_000));
         assertThat(later).isNotEqualTo(both);
         assertThat(verifier.verify(bytes(later)))
                 .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.COSIGNATURE, "court.example"));

@@ -12,10 +12,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.SideLedgerAnchor;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -79,7 +79,8 @@ class SideReceiptTest {
     }
 
     private String receipt(long index, SideLedgerAnchor anchor) {
-        return ReceiptFactory.ofSideLedger(side, index, anchor, appendAnchor(anchor)).text();
+        return ReceiptFactory.ofSideLedger(side, index, anchor, appendAnchor(anchor))
+                .text();
     }
 
     @Test
@@ -87,7 +88,8 @@ class SideReceiptTest {
         Receipt entry = appendAnchor(late);
         for (int index = 0; index < ANCHORED; index++) {
             int at = index;
-            assertThat(verify(ReceiptFactory.ofSideLedger(side, index, late, entry).text()))
+            assertThat(verify(ReceiptFactory.ofSideLedger(side, index, late, entry)
+                            .text()))
                     .isInstanceOfSatisfying(ReceiptVerdict.Anchored.class, valid -> {
                         assertThat(valid.log()).isEqualTo(LOG);
                         assertThat(valid.index()).isEqualTo(at);
@@ -116,20 +118,23 @@ class SideReceiptTest {
         assertThat(verify(receipt(17, late).replace(record(17), record(18))))
                 .as("another record")
                 .isEqualTo(proofMismatch);
-        assertThat(verify(ReceiptFactory.ofSideLedger(side, 17, late, appendAnchor(early)).text()))
+        assertThat(verify(ReceiptFactory.ofSideLedger(side, 17, late, appendAnchor(early))
+                        .text()))
                 .as("the anchor of another moment")
                 .isEqualTo(proofMismatch);
-        SideLedgerAnchor forged = new SideLedgerAnchor(LOG, new TreeHead(ANCHORED, new Hash(new byte[Hash.LENGTH])), List.of());
-        assertThat(verify(ReceiptFactory.ofSideLedger(side, 17, late, appendAnchor(forged)).text()))
+        SideLedgerAnchor forged =
+                new SideLedgerAnchor(LOG, new TreeHead(ANCHORED, new Hash(new byte[Hash.LENGTH])), List.of());
+        assertThat(verify(ReceiptFactory.ofSideLedger(side, 17, late, appendAnchor(forged))
+                        .text()))
                 .as("another root")
                 .isEqualTo(proofMismatch);
         assertThat(verify(ReceiptFactory.ofSideLedger(side, 17, late, appendAnchor(anchor(OTHER, ANCHORED)))
                         .text()))
                 .as("the anchor of another ledger")
                 .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.ANCHOR, LOG));
-        assertThat(verify(
-                        ReceiptFactory.ofSideLedger(side, 17, late, ReceiptFactory.of(main.store, 2, main.checkpoint(main.store.size())))
-                                .text()))
+        assertThat(verify(ReceiptFactory.ofSideLedger(
+                                side, 17, late, ReceiptFactory.of(main.store, 2, main.checkpoint(main.store.size())))
+                        .text()))
                 .as("an entry that anchors nothing")
                 .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.ANCHOR, LOG));
     }

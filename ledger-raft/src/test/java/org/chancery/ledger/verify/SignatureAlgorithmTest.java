@@ -66,8 +66,7 @@ class SignatureAlgorithmTest {
 
     @Test
     void exampleOfTheSm2StandardVerifiesAndNothingNearIt() {
-        assertThat(SignatureAlgorithm.SM2.verify(KEY, MESSAGE, SIGNATURE.der()))
-                .isTrue();
+        assertThat(SignatureAlgorithm.SM2.verify(KEY, MESSAGE, SIGNATURE.der())).isTrue();
         for (int bit = 0; bit < MESSAGE.length * 8; bit += 5) {
             assertThat(SignatureAlgorithm.SM2.verify(KEY, flipBit(MESSAGE, bit), SIGNATURE.der()))
                     .isFalse();
@@ -140,8 +139,7 @@ class SignatureAlgorithmTest {
         DerSignature high = new DerSignature(low.r(), PrimeCurve.P256.n().subtract(low.s()));
         assertThat(high.lowS()).isEqualTo(low);
         for (DerSignature each : List.of(low, high)) {
-            assertThat(SignatureAlgorithm.P256.verify(key, MESSAGE, each.der()))
-                    .isTrue();
+            assertThat(SignatureAlgorithm.P256.verify(key, MESSAGE, each.der())).isTrue();
         }
         assertThat(SignatureAlgorithm.P256.isCanonical(low.der())).isTrue();
         assertThat(SignatureAlgorithm.P256.isCanonical(high.der())).isFalse();
@@ -209,8 +207,7 @@ class SignatureAlgorithmTest {
         return new SignedNote.Signature(key.name(), key.keyId(), signature);
     }
 
-    private static DerSignature sign(Signature signer, KeyPair pair, SignedNote note)
-            throws GeneralSecurityException {
+    private static DerSignature sign(Signature signer, KeyPair pair, SignedNote note) throws GeneralSecurityException {
         return DerSignature.parse(sign(signer, pair, note.text().getBytes(StandardCharsets.UTF_8)))
                 .orElseThrow();
     }

@@ -27,8 +27,9 @@ class StrictJsonTest {
         assertThat(rows).hasSizeGreaterThan(70);
         for (String row : rows) {
             String[] cells = row.split("\t", -1);
-            String read =
-                    StrictJson.parseObject(expand(cells[1])).map(StrictJsonTest::format).orElse("refuse");
+            String read = StrictJson.parseObject(expand(cells[1]))
+                    .map(StrictJsonTest::format)
+                    .orElse("refuse");
             assertThat(read).as(row).isEqualTo(expand(cells[0]));
         }
     }

@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.ResourceBundle;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.FileSigningKey;
+import org.chancery.ledger.log.LogSigningKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -135,9 +135,10 @@ class VerifyCommandTest {
 
     @Test
     void signatureOfAnotherAlgorithmCanBeRequired() throws IOException {
-        LogSigningKeys both =
-                log.key.withKey(LogSigningKeys.openAdditional(directory.resolve("sm2.p12"), ReceiptFixture.ORIGIN, SignatureAlgorithm.SM2));
-        Files.write(directory.resolve("both.receipt"), log.receipt(7, both.sign(log.store.head(), ReceiptFixture.SIGNED)));
+        LogSigningKeys both = log.key.withKey(LogSigningKeys.openAdditional(
+                directory.resolve("sm2.p12"), ReceiptFixture.ORIGIN, SignatureAlgorithm.SM2));
+        Files.write(
+                directory.resolve("both.receipt"), log.receipt(7, both.sign(log.store.head(), ReceiptFixture.SIGNED)));
         assertThat(run(Locale.ENGLISH, "both.receipt", "--require", "sm2").out).startsWith("NOT SIGNED AS DEMANDED");
         Files.writeString(
                 directory.resolve("data/log.vkey"),
@@ -164,7 +165,8 @@ class VerifyCommandTest {
         log.store.append(new UUID(9, 9), 3, 20, record.getBytes(StandardCharsets.UTF_8), new byte[0]);
         byte[] keyReceipt = log.receipt(20, next.sign(log.store.head(), ReceiptFixture.SIGNED));
         Files.writeString(
-                directory.resolve("log.keys"), new KeyHistory(List.of(new String(keyReceipt, StandardCharsets.UTF_8))).text());
+                directory.resolve("log.keys"),
+                new KeyHistory(List.of(new String(keyReceipt, StandardCharsets.UTF_8))).text());
         Files.writeString(directory.resolve("data/log.vkey"), next.verifierKey().text() + "\n");
         Output output = run(Locale.ENGLISH, "r.receipt", "--keys", "log.keys");
         assertThat(output.out)
@@ -185,12 +187,15 @@ class VerifyCommandTest {
         LogSigningKeys next = LogSigningKeys.open(directory.resolve("next.p12"), ReceiptFixture.ORIGIN);
         FileSigningKey clerk = FileSigningKey.open(directory.resolve("clerk.p12"), "officer", "clerk.example");
         List<KeyEvent> added = List.of(new KeyEvent.Added(next.verifierKey(), log.key.verifierKey()));
-        String record = KeyChangeRecordFixture.record(added, KeyChangeRecordFixture.approvals(ReceiptFixture.ORIGIN, added, clerk));
+        String record = KeyChangeRecordFixture.record(
+                added, KeyChangeRecordFixture.approvals(ReceiptFixture.ORIGIN, added, clerk));
         log.store.append(new UUID(9, 9), 3, 20, record.getBytes(StandardCharsets.UTF_8), new byte[0]);
         String keyReceipt = new String(log.receipt(20), StandardCharsets.UTF_8);
         Files.writeString(directory.resolve("log.keys"), new KeyHistory(List.of(keyReceipt)).text());
         Files.write(directory.resolve("n.receipt"), log.receipt(3, next.sign(log.store.head(), ReceiptFixture.SIGNED)));
-        Files.writeString(directory.resolve("officers.vkey"), KeyChangeRecordFixture.key(clerk).text() + "\n");
+        Files.writeString(
+                directory.resolve("officers.vkey"),
+                KeyChangeRecordFixture.key(clerk).text() + "\n");
         Output output = run(Locale.ENGLISH, "n.receipt", "--keys", "log.keys", "--officers", "officers.vkey");
         assertThat(output.code).as(output.out).isZero();
         assertThat(output.out)
@@ -199,9 +204,12 @@ class VerifyCommandTest {
                 .contains("Ordered by clerk.example: these are officers you trust");
         output = run(Locale.ENGLISH, "n.receipt", "--keys", "log.keys");
         assertThat(output.code).isZero();
-        assertThat(output.out).contains("Ordered by clerk.example, according to the entry").contains("--officers");
+        assertThat(output.out)
+                .contains("Ordered by clerk.example, according to the entry")
+                .contains("--officers");
 
-        Files.writeString(directory.resolve("officers.vkey"), log.key.verifierKey().text() + "\n");
+        Files.writeString(
+                directory.resolve("officers.vkey"), log.key.verifierKey().text() + "\n");
         output = run(Locale.ENGLISH, "n.receipt", "--keys", "log.keys", "--officers", "officers.vkey");
         assertThat(output.code).isOne();
         assertThat(output.out)
@@ -230,7 +238,8 @@ class VerifyCommandTest {
 
     @Test
     void explainsWhyAFileCannotBeChecked() throws IOException {
-        assertThat(run(Locale.ENGLISH)).satisfies(output -> assertThat(output.code).isEqualTo(2));
+        assertThat(run(Locale.ENGLISH))
+                .satisfies(output -> assertThat(output.code).isEqualTo(2));
         assertThat(run(Locale.ENGLISH, "--wrong", "r.receipt").err)
                 .contains("'--wrong'")
                 .contains("Usage");
@@ -238,7 +247,10 @@ class VerifyCommandTest {
         assertThat(run(Locale.ENGLISH, "r.receipt", "--key", "nonsense").err).contains("nonsense");
         Files.delete(directory.resolve("data/log.vkey"));
         Output output = run(Locale.ENGLISH, "r.receipt");
-        assertThat(output.err).contains("no trusted key in").contains("log.vkey").contains("--key");
+        assertThat(output.err)
+                .contains("no trusted key in")
+                .contains("log.vkey")
+                .contains("--key");
         assertThat(output.code).isEqualTo(2);
     }
 
@@ -285,7 +297,8 @@ class VerifyCommandTest {
                 ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
         ResourceBundle chinese = ResourceBundle.getBundle("org.chancery.ledger.verify.words", Locale.CHINESE);
         assertThat(chinese.keySet()).isEqualTo(english.keySet());
-        assertThat(Arrays.stream(FormatError.values()).map(flaw -> "flaw." + flaw)).allMatch(english::containsKey);
+        assertThat(Arrays.stream(FormatError.values()).map(flaw -> "flaw." + flaw))
+                .allMatch(english::containsKey);
         assertThat(Arrays.stream(ReceiptVerdict.Part.values()).map(part -> "altered." + part))
                 .allMatch(english::containsKey);
         for (String key : english.keySet()) {

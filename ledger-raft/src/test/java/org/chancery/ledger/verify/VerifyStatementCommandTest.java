@@ -51,7 +51,8 @@ class VerifyStatementCommandTest {
                 .startsWith("CONFORMANT: all of the first 12 entries\n")
                 .contains("Stated by court.example/witness/lawfulness on 2026-11-24 01:02:03.456 UTC")
                 .contains(
-                        "log: log.example/main", ConformanceStatementFixture.head(12).root().base64());
+                        "log: log.example/main",
+                        ConformanceStatementFixture.head(12).root().base64());
         assertThat(all.code).isZero();
         Output some = run(Locale.ENGLISH, "s", "--findings", "l");
         assertThat(some.text)
@@ -68,7 +69,8 @@ class VerifyStatementCommandTest {
 
     @Test
     void printsElementNamesBelowTheSignedLine() throws IOException {
-        Files.writeString(directory.resolve("m.bpmn"), "<process><task id='Activity_Approve' name='Approve'/></process>");
+        Files.writeString(
+                directory.resolve("m.bpmn"), "<process><task id='Activity_Approve' name='Approve'/></process>");
         assertThat(run(Locale.ENGLISH, "s", "--findings", "l", "--model", "m.bpmn").text)
                 .contains("  deviation 3 Jx0Q Activity_Approve completed without its approval\n"
                         + "    Activity_Approve is 'Approve' in the model that was given\n  not-judged 5");
@@ -100,15 +102,19 @@ class VerifyStatementCommandTest {
 
     @Test
     void forgedStatementIsInvalid() throws IOException {
-        Files.writeString(directory.resolve("dropped"), FindingListCodec.format(ConformanceStatementFixture.FINDINGS.subList(0, 2)));
+        Files.writeString(
+                directory.resolve("dropped"),
+                FindingListCodec.format(ConformanceStatementFixture.FINDINGS.subList(0, 2)));
         assertThat(run(Locale.ENGLISH, "s", "--findings", "dropped").text).startsWith("ALTERED: the list");
         Files.writeString(
-                directory.resolve("s"), signer.statement(12, ConformanceStatementFixture.FINDINGS).replace("deviations 2", "deviations 0"));
+                directory.resolve("s"),
+                signer.statement(12, ConformanceStatementFixture.FINDINGS).replace("deviations 2", "deviations 0"));
         assertThat(run(Locale.ENGLISH, "s").text).startsWith("ALTERED: the statement");
         assertThat(run(Locale.ENGLISH, "s").code).isOne();
         Path other = Files.createDirectory(directory.resolve("other"));
-        String foreign =
-                ConformanceStatementFixture.create(other, "other.example").verifierKey().text();
+        String foreign = ConformanceStatementFixture.create(other, "other.example")
+                .verifierKey()
+                .text();
         assertThat(run(Locale.ENGLISH, "lawful", "--key", foreign)).satisfies(output -> {
             assertThat(output.text).startsWith("UNKNOWN SIGNER court.example/witness/lawfulness\n");
             assertThat(output.code).isOne();

@@ -63,7 +63,8 @@ class WitnessKeyTest {
                 note.text().replace("U7WM", "U7WN"),
                 note.text().replace("arche2025h1", "arche2025h2"),
                 note.text() + "extension\n")) {
-            assertThat(key.verify(new SignedNote(changed, note.signatures()))).isEqualTo(new WitnessKey.CosignatureStatus.Forged());
+            assertThat(key.verify(new SignedNote(changed, note.signatures())))
+                    .isEqualTo(new WitnessKey.CosignatureStatus.Forged());
         }
     }
 
@@ -111,7 +112,8 @@ class WitnessKeyTest {
         byte[] encoded = pair.getPublic().getEncoded();
         WitnessKey key = new WitnessKey("w", Arrays.copyOfRange(encoded, encoded.length - 32, encoded.length));
         for (long seconds : new long[] {0, -1, Long.MIN_VALUE, Long.MAX_VALUE, 253_402_300_800L}) {
-            assertThat(key.verify(cosign(note, key, pair, seconds))).isEqualTo(new WitnessKey.CosignatureStatus.Forged());
+            assertThat(key.verify(cosign(note, key, pair, seconds)))
+                    .isEqualTo(new WitnessKey.CosignatureStatus.Forged());
         }
         assertThat(key.verify(cosign(note, key, pair, 253_402_300_799L)))
                 .as("the end of the year 9999")

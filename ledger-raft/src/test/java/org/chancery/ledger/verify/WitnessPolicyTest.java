@@ -101,7 +101,8 @@ class WitnessPolicyTest {
         SignedNote note = noteSignedBy("X1@10 X2@20 Y1@30");
         List<SignedNote.Signature> lines = new ArrayList<>(note.signatures());
         lines.add(Signer.create("stranger").sign(note, 50));
-        assertThat(policy(TWO_LEVELS).evaluate(new SignedNote(TEXT, lines)).met()).isTrue();
+        assertThat(policy(TWO_LEVELS).evaluate(new SignedNote(TEXT, lines)).met())
+                .isTrue();
     }
 
     @Test
@@ -127,8 +128,12 @@ class WitnessPolicyTest {
     void kOfNWithoutAFile() throws Exception {
         List<WitnessKey> keys =
                 List.of(SIGNERS.get("X1").key(), SIGNERS.get("X2").key());
-        assertThat(WitnessPolicy.of(2, keys).evaluate(noteSignedBy("X1@10")).met()).isFalse();
-        assertThat(WitnessPolicy.of(2, keys).evaluate(noteSignedBy("X1@10 X2@11")).met()).isTrue();
+        assertThat(WitnessPolicy.of(2, keys).evaluate(noteSignedBy("X1@10")).met())
+                .isFalse();
+        assertThat(WitnessPolicy.of(2, keys)
+                        .evaluate(noteSignedBy("X1@10 X2@11"))
+                        .met())
+                .isTrue();
     }
 
     @Test

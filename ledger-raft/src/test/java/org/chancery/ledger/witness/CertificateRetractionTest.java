@@ -10,8 +10,8 @@ import org.chancery.ledger.CaseStatement;
 import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.CaseCertificateNote;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.CertificationPolicy;
+import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,8 @@ class CertificateRetractionTest {
     }
 
     private FileSigningKey key(String name) {
-        return FileSigningKey.open(temp.resolve(name + ".p12"), Witness.CONFORMANCE_ROLE, name + ".example/w/lawfulness");
+        return FileSigningKey.open(
+                temp.resolve(name + ".p12"), Witness.CONFORMANCE_ROLE, name + ".example/w/lawfulness");
     }
 
     private static CaseCertificateNote sign(FileSigningKey key, String caseName, String verdict, int seconds)
@@ -79,8 +80,9 @@ class CertificateRetractionTest {
         assertThat(evaluate(1, newer).since()).as("the other one's").contains(NOON.plusSeconds(1));
         assertThat(policy(1).countedCertificates("c", 3, acceptedCertificates(), List.of(newer)))
                 .singleElement()
-                .satisfies(one -> assertThat(one.isSignedBy(policy(1).witnessKeys().get("audit")))
-                        .isTrue());
+                .satisfies(
+                        one -> assertThat(one.isSignedBy(policy(1).witnessKeys().get("audit")))
+                                .isTrue());
     }
 
     @Test
@@ -91,7 +93,8 @@ class CertificateRetractionTest {
                 sign(untrusted, "c", "deviated", 2),
                 sign(court, "d", "deviated", 2))) {
             assertThat(evaluate(2, rejected).isCertified()).isTrue();
-            assertThat(policy(2).countedCertificates("c", 3, acceptedCertificates(), List.of(rejected))).hasSize(2);
+            assertThat(policy(2).countedCertificates("c", 3, acceptedCertificates(), List.of(rejected)))
+                    .hasSize(2);
         }
     }
 

@@ -7,10 +7,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.chancery.ledger.CaseStatement;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.MalformedTextException;
@@ -32,7 +32,8 @@ final class CertifyingWitnessFixture implements AutoCloseable {
     CertifyingWitnessFixture(Path directory, FakeLogServer log) {
         this.log = log;
         witness = Witness.open(directory, NAME, List.of(log.key.verifierKey()), Clock.systemUTC());
-        key = FileSigningKey.open(directory.resolve("keys/lawfulness.p12"), Witness.CONFORMANCE_ROLE, NAME + "/lawfulness");
+        key = FileSigningKey.open(
+                directory.resolve("keys/lawfulness.p12"), Witness.CONFORMANCE_ROLE, NAME + "/lawfulness");
         attestor = witness.createAttestor(log.key.verifierKey().name(), () -> new ConformanceChecker() {
             @Override
             public List<ConformanceFinding> check(long leaf, byte[] record) {
@@ -78,7 +79,8 @@ final class CertifyingWitnessFixture implements AutoCloseable {
         return sign(key, statement, at);
     }
 
-    static CaseCertificateNote sign(FileSigningKey key, CaseStatement statement, Instant at) throws MalformedTextException {
+    static CaseCertificateNote sign(FileSigningKey key, CaseStatement statement, Instant at)
+            throws MalformedTextException {
         String text = CaseCertificateNote.text(at, statement.json());
         SignedNote.Signature line = new SignedNote.Signature(
                 key.name(),

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.DiskIo;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.log.ForwardingDiskIo;
-import org.chancery.ledger.log.FileSigningKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,8 +35,8 @@ class CheckerRecordFileTest {
     void mostlyObsoleteFileIsCompacted() throws IOException {
         Path directory = temp.resolve("judge");
         byte[] long1 = new byte[300_000];
-        try (FileCheckerStateStore memory =
-                new FileCheckerStateStore(snapshotStore(directory), snapshotStore(directory).createRecords())) {
+        try (FileCheckerStateStore memory = new FileCheckerStateStore(
+                snapshotStore(directory), snapshotStore(directory).createRecords())) {
             memory.put("other", new byte[] {7});
             for (int i = 0; i < 10; i++) {
                 long1[0] = (byte) i;

@@ -25,17 +25,20 @@ class CheckerRecordIndexTest {
                     random.nextLong(CheckerRecordIndex.MAX_OFFSET + 1),
                     random.nextInt(CheckerRecordIndex.MAX_LENGTH + 1),
                     random.nextLong());
-            assertThat(index.put(CheckerRecordIndex.key(name), location)).isEqualTo(Optional.ofNullable(expected.put(name, location)));
+            assertThat(index.put(CheckerRecordIndex.key(name), location))
+                    .isEqualTo(Optional.ofNullable(expected.put(name, location)));
         }
         assertThat(index.size()).isEqualTo(expected.size());
-        expected.forEach(
-                (name, location) -> assertThat(index.get(CheckerRecordIndex.key(name))).contains(location));
+        expected.forEach((name, location) ->
+                assertThat(index.get(CheckerRecordIndex.key(name))).contains(location));
         assertThat(index.get(CheckerRecordIndex.key("case x"))).isEmpty();
     }
 
     /** A malicious log could choose case names that collide once encoded. */
     @Test
     void malformedUnicodeNamesStayDistinct() {
-        assertThat(CheckerRecordIndex.key("\ud800")).isNotEqualTo(CheckerRecordIndex.key("?")).isNotEqualTo(CheckerRecordIndex.key("\udc00"));
+        assertThat(CheckerRecordIndex.key("\ud800"))
+                .isNotEqualTo(CheckerRecordIndex.key("?"))
+                .isNotEqualTo(CheckerRecordIndex.key("\udc00"));
     }
 }

@@ -18,13 +18,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.DiskIo;
 import org.chancery.ledger.log.FaultyDisk;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.log.ReferenceMerkleTree;
-import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,7 +102,8 @@ class CheckerSnapshotTest {
 
     /** Saves snapshots at {@link #SNAPSHOT_SIZES}, then reads one more entry. */
     private void saveSnapshots(CheckerSnapshotStore storage) throws IOException {
-        try (ConformanceSession session = ConformanceSession.start(new CountingConformanceChecker("1", checked), storage)) {
+        try (ConformanceSession session =
+                ConformanceSession.start(new CountingConformanceChecker("1", checked), storage)) {
             for (int size : SNAPSHOT_SIZES) {
                 session.checkUpTo(size, log, () -> true);
                 session.save();
@@ -155,7 +156,8 @@ class CheckerSnapshotTest {
                     }
                     assertThat(recoverAndVerify(snapshotStore(storage, FaultyDisk.healthy())))
                             .as("seed %d, %s, %s, power lost: %s", seed, disk.lastStep(), fault, powerLost)
-                            .isIn(saved == 0 ? 0L : SNAPSHOT_SIZES[saved - 1], (long) SNAPSHOT_SIZES[Math.min(saved, 1)]);
+                            .isIn(saved == 0 ? 0L : SNAPSHOT_SIZES[saved - 1], (long)
+                                    SNAPSHOT_SIZES[Math.min(saved, 1)]);
                 }
             }
             if (!crashed) {
@@ -169,10 +171,12 @@ class CheckerSnapshotTest {
     /** @return the number of snapshots saved before the crash, or -1 if there was no crash */
     private int saveUntilCrash(CheckerSnapshotStore storage) {
         int saved = 0;
-        try (ConformanceSession session = ConformanceSession.start(new CountingConformanceChecker("1", checked), storage)) {
+        try (ConformanceSession session =
+                ConformanceSession.start(new CountingConformanceChecker("1", checked), storage)) {
             for (int size : SNAPSHOT_SIZES) {
                 session.checkUpTo(size, log, () -> true);
-                if (!session.findings().equals(CountingConformanceChecker.expected(entries).subList(0, size))) {
+                if (!session.findings()
+                        .equals(CountingConformanceChecker.expected(entries).subList(0, size))) {
                     return saved; // this checker cannot work without its state store
                 }
                 session.save();
@@ -189,7 +193,8 @@ class CheckerSnapshotTest {
     private long recoverAndVerify(CheckerSnapshotStore storage) {
         Optional<ConformanceSession> found = resume(storage, 12);
         long size = found.map(session -> session.head().size()).orElse(0L);
-        try (ConformanceSession session = found.orElseGet(() -> ConformanceSession.start(new CountingConformanceChecker("1", checked), storage))) {
+        try (ConformanceSession session = found.orElseGet(
+                () -> ConformanceSession.start(new CountingConformanceChecker("1", checked), storage))) {
             session.checkUpTo(12, log, () -> true);
             assertThat(session.findings()).isEqualTo(CountingConformanceChecker.expected(entries));
         }
@@ -209,7 +214,9 @@ class CheckerSnapshotTest {
                 byte[] altered = genuine.clone();
                 altered[at] ^= 0x10;
                 Files.write(file, altered);
-                assertThat(resume(snapshotStore(storage), 12)).as(name + " " + at).isEmpty();
+                assertThat(resume(snapshotStore(storage), 12))
+                        .as(name + " " + at)
+                        .isEmpty();
                 Files.write(file, Arrays.copyOf(genuine, at));
                 assertThat(resume(snapshotStore(storage), 12))
                         .as(name + " cut at " + at)
@@ -268,7 +275,8 @@ class CheckerSnapshotTest {
         };
         for (int size : new int[] {7, 8}) {
             TreeHead head = new TreeHead(size, other.root(size));
-            assertThat(ConformanceSession.resume(() -> new CountingConformanceChecker("1", checked), own, head, rewritten))
+            assertThat(ConformanceSession.resume(
+                            () -> new CountingConformanceChecker("1", checked), own, head, rewritten))
                     .as("a log with another beginning, of " + size)
                     .isEmpty();
         }
@@ -288,7 +296,8 @@ class CheckerSnapshotTest {
         checked.clear();
         attestor.attest(head(12), log);
         assertThat(checked).startsWith(0L, 1L).hasSize(12);
-        assertThat(attestor.latestStatement().orElseThrow().findings()).isEqualTo(CountingConformanceChecker.expected(entries));
+        assertThat(attestor.latestStatement().orElseThrow().findings())
+                .isEqualTo(CountingConformanceChecker.expected(entries));
         attestor.close();
     }
 
@@ -312,13 +321,15 @@ class CheckerSnapshotTest {
             assertThat(checked).isEmpty();
             next.attest(head(12), log);
             assertThat(checked).containsExactly(8L, 9L, 10L, 11L);
-            assertThat(next.latestStatement().orElseThrow().findings()).isEqualTo(CountingConformanceChecker.expected(entries));
+            assertThat(next.latestStatement().orElseThrow().findings())
+                    .isEqualTo(CountingConformanceChecker.expected(entries));
         }
     }
 
     private ConformanceAttestor createAttestor() {
         Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
-        ConformanceStatementStore files = new ConformanceStatementStore(temp.resolve("log"), new FileSystemDiskIo(temp));
+        ConformanceStatementStore files =
+                new ConformanceStatementStore(temp.resolve("log"), new FileSystemDiskIo(temp));
         return new ConformanceAttestor(
                 ORIGIN,
                 key,

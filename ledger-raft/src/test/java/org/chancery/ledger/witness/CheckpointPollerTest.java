@@ -80,7 +80,8 @@ class CheckpointPollerTest {
         log.growTo(7);
         poller.poll();
         log.publish(log.sign(new TreeHead(7, new Hash(new byte[32]))));
-        assertThat(poller.poll()).isEqualTo(new CheckpointPoller.Result.Rejected(AddCheckpointResponse.Reason.SPLIT_VIEW));
+        assertThat(poller.poll())
+                .isEqualTo(new CheckpointPoller.Result.Rejected(AddCheckpointResponse.Reason.SPLIT_VIEW));
         assertThat(witnessedLog().splitViews()).hasSize(1);
     }
 
@@ -90,7 +91,8 @@ class CheckpointPollerTest {
         poller.poll();
         log.growTo(20);
         log.publish(log.sign(new TreeHead(20, new Hash(new byte[32]))));
-        assertThat(poller.poll()).isEqualTo(new CheckpointPoller.Result.Rejected(AddCheckpointResponse.Reason.NOT_CONSISTENT));
+        assertThat(poller.poll())
+                .isEqualTo(new CheckpointPoller.Result.Rejected(AddCheckpointResponse.Reason.NOT_CONSISTENT));
         assertThat(witnessedLog().inconsistencies()).hasSize(1);
         assertThat(witnessedLog().splitViews()).isEmpty();
         log.growTo(20);
@@ -104,7 +106,8 @@ class CheckpointPollerTest {
         LogSigningKeys attacker = LogSigningKeys.open(temp.resolve("thief.p12"), ORIGIN);
         log.publish(attacker.sign(
                 new TreeHead(3, new Hash(new byte[32])), Clock.systemUTC().instant()));
-        assertThat(poller.poll()).isEqualTo(new CheckpointPoller.Result.Rejected(AddCheckpointResponse.Reason.NOT_SIGNED));
+        assertThat(poller.poll())
+                .isEqualTo(new CheckpointPoller.Result.Rejected(AddCheckpointResponse.Reason.NOT_SIGNED));
     }
 
     @Test

@@ -16,16 +16,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import org.chancery.ledger.CaseStatement;
-import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.CheckerStateStore;
+import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
+import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.log.ReferenceMerkleTree;
-import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.ConformanceNote;
 import org.chancery.ledger.verify.SignedNote;
@@ -91,7 +91,9 @@ class ConformanceAttestorTest {
     private List<ConformanceFinding> findingsFor(long leaf, byte[] record) {
         return switch (new String(record, StandardCharsets.UTF_8)) {
             case "unlawful" ->
-                List.of(new ConformanceFinding.Conformant(), new ConformanceFinding.Deviation("case", leaf, "Task", "skipped"));
+                List.of(
+                        new ConformanceFinding.Conformant(),
+                        new ConformanceFinding.Deviation("case", leaf, "Task", "skipped"));
             case "withheld" -> List.of(new ConformanceFinding.Unchecked(leaf, "withheld"));
             case "broken" -> throw new IllegalStateException("a citizen's name");
             default -> List.of();
@@ -109,10 +111,13 @@ class ConformanceAttestorTest {
 
     private ConformanceAttestor open(Supplier<ConformanceChecker> checkers) {
         Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
-        ConformanceStatementStore files = new ConformanceStatementStore(temp.resolve("log"), new FileSystemDiskIo(temp));
+        ConformanceStatementStore files =
+                new ConformanceStatementStore(temp.resolve("log"), new FileSystemDiskIo(temp));
         FileSigningKey key = FileSigningKey.open(temp.resolve("lawfulness.p12"), "lawfulness", "w.example/lawfulness");
-        CheckerSnapshotStore storage = new CheckerSnapshotStore(temp.resolve("judge"), new FileSystemDiskIo(temp), key, "log.example");
-        return new ConformanceAttestor("log.example", key, "w.example", checkers, files, temp.resolve("certificates"), storage, clock);
+        CheckerSnapshotStore storage =
+                new CheckerSnapshotStore(temp.resolve("judge"), new FileSystemDiskIo(temp), key, "log.example");
+        return new ConformanceAttestor(
+                "log.example", key, "w.example", checkers, files, temp.resolve("certificates"), storage, clock);
     }
 
     private TreeHead append(String... more) {
@@ -141,13 +146,16 @@ class ConformanceAttestorTest {
         SignedNote text = note.note();
         ConformanceNote innocent = ConformanceNote.parse(
                 new SignedNote(text.text().replace("deviations 1", "deviations 0"), text.signatures()).render());
-        assertThat(innocent.isSignedBy(VerifierKey.parse(attested.verifierKey()))).isFalse();
+        assertThat(innocent.isSignedBy(VerifierKey.parse(attested.verifierKey())))
+                .isFalse();
     }
 
     @Test
     void emptyLogIsConformant() throws Exception {
         attestor.attest(append(), log);
-        assertThat(ConformanceNote.parse(attestor.latestStatement().orElseThrow().note()).deviations())
+        assertThat(ConformanceNote.parse(
+                                attestor.latestStatement().orElseThrow().note())
+                        .deviations())
                 .isZero();
     }
 
@@ -187,11 +195,15 @@ class ConformanceAttestorTest {
         model = false;
         TreeHead head = append("lawful", "modelled", "unlawful");
         attestor.attest(head, log);
-        assertThat(attestor.latestStatement().orElseThrow().findings()).hasSize(2).contains(new ConformanceFinding.Unchecked(1, "no model"));
+        assertThat(attestor.latestStatement().orElseThrow().findings())
+                .hasSize(2)
+                .contains(new ConformanceFinding.Unchecked(1, "no model"));
         ConformanceStatement first = attestor.latestStatement().orElseThrow();
         model = true;
         attestor.attest(head, log);
-        assertThat(attestor.latestStatement()).as("it is asked for once a minute").contains(first);
+        assertThat(attestor.latestStatement())
+                .as("it is asked for once a minute")
+                .contains(first);
         now = now.plusSeconds(60);
         attestor.attest(head, log);
         assertThat(attestor.latestStatement().orElseThrow().findings())
@@ -320,8 +332,8 @@ class ConformanceAttestorTest {
     /** A case is replayed for its certificate too, and the result may contradict the stored state. */
     @Test
     void alteredStateIsRebuiltBeforeSigning() {
-        List<RuntimeException> contradictions =
-                new ArrayList<>(Collections.nCopies(3, new CheckerStateStore.StateMismatchException("a case is another")));
+        List<RuntimeException> contradictions = new ArrayList<>(
+                Collections.nCopies(3, new CheckerStateStore.StateMismatchException("a case is another")));
         attestor = open(() -> new ConformanceChecker() {
             @Override
             public List<ConformanceFinding> check(long leaf, byte[] record) {

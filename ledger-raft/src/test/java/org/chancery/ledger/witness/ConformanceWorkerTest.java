@@ -14,16 +14,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.CheckerFailure;
+import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
+import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.log.ReferenceMerkleTree;
-import org.chancery.ledger.log.FileSigningKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,7 +81,8 @@ class ConformanceWorkerTest {
 
     private ConformanceAttestor createAttestor(String witness) {
         FileSigningKey key = FileSigningKey.open(temp.resolve(witness + ".p12"), "lawfulness", witness + "/lawfulness");
-        ConformanceStatementStore files = new ConformanceStatementStore(temp.resolve(witness), new FileSystemDiskIo(temp));
+        ConformanceStatementStore files =
+                new ConformanceStatementStore(temp.resolve(witness), new FileSystemDiskIo(temp));
         ConformanceChecker checker = (leaf, record) -> {
             if (outOfMemory) {
                 throw new OutOfMemoryError("as a test wants it");
@@ -101,7 +102,8 @@ class ConformanceWorkerTest {
                 () -> checker,
                 files,
                 temp.resolve("certificates"),
-                new CheckerSnapshotStore(temp.resolve(witness).resolve("judge"), new FileSystemDiskIo(temp), key, "log.example"),
+                new CheckerSnapshotStore(
+                        temp.resolve(witness).resolve("judge"), new FileSystemDiskIo(temp), key, "log.example"),
                 Clock.systemUTC());
     }
 
@@ -118,7 +120,8 @@ class ConformanceWorkerTest {
     }
 
     private boolean hasStatement(long size) {
-        return worker.latestStatements().stream().anyMatch(statement -> statement.head().size() == size);
+        return worker.latestStatements().stream()
+                .anyMatch(statement -> statement.head().size() == size);
     }
 
     private static void await(BooleanSupplier condition) throws InterruptedException {
@@ -134,13 +137,16 @@ class ConformanceWorkerTest {
     void unfinishedCheckerIsReportedAsSilent() throws Exception {
         worker.close();
         worker = new ConformanceWorker(
-                List.of(createAttestor("first.example"), createAttestor("second.example")), Duration.ofHours(1), Duration.ofMillis(1));
+                List.of(createAttestor("first.example"), createAttestor("second.example")),
+                Duration.ofHours(1),
+                Duration.ofMillis(1));
         CountDownLatch done = new CountDownLatch(1);
         held.set(done);
         appendAndCosign("one");
         await(() -> worker.failureOrStall("first.example").isPresent());
         assertThat(worker.failureOrStall("second.example")).isPresent();
-        assertThat(worker.failureOrStall("first.example").orElseThrow().permanent()).isFalse();
+        assertThat(worker.failureOrStall("first.example").orElseThrow().permanent())
+                .isFalse();
         done.countDown();
         await(() -> worker.latestStatements().size() == 2
                 && worker.failureOrStall("first.example").isEmpty()
@@ -180,14 +186,19 @@ class ConformanceWorkerTest {
     void damagedStoreStopsOnlyItsChecker() throws Exception {
         worker.close();
         worker = new ConformanceWorker(
-                List.of(createAttestor("first.example"), createAttestor("second.example")), Duration.ofMillis(50), Duration.ofHours(1));
+                List.of(createAttestor("first.example"), createAttestor("second.example")),
+                Duration.ofMillis(50),
+                Duration.ofHours(1));
         nextFailure.set(new LedgerException.DamagedStore("tile", 7, "rotten", "Put it back"));
         appendAndCosign("one");
         await(() -> hasStatement(1));
         appendAndCosign("two");
         await(() -> hasStatement(2));
-        assertThat(worker.latestStatements()).extracting(ConformanceStatement::witness).containsExactly("second.example/lawfulness");
-        assertThat(worker.failureOrStall("first.example").orElseThrow().permanent()).isTrue();
+        assertThat(worker.latestStatements())
+                .extracting(ConformanceStatement::witness)
+                .containsExactly("second.example/lawfulness");
+        assertThat(worker.failureOrStall("first.example").orElseThrow().permanent())
+                .isTrue();
         assertThat(worker.failureOrStall("second.example")).isEmpty();
     }
 

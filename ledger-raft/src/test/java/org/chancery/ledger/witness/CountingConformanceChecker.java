@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.CheckerStateStore;
+import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 
 /**
@@ -59,8 +59,8 @@ final class CountingConformanceChecker implements ConformanceChecker {
                 ByteBuffer.allocate(2 * Long.BYTES).putLong(times).putLong(leaf).array());
         total++;
         checked.add(leaf);
-        return List.of(
-                new ConformanceFinding.Deviation(name, leaf, "e", total + " in all, " + times + " of it, after " + before));
+        return List.of(new ConformanceFinding.Deviation(
+                name, leaf, "e", total + " in all, " + times + " of it, after " + before));
     }
 
     /** Computes the expected findings in memory. */

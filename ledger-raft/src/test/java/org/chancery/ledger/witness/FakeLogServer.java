@@ -14,8 +14,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.TiledLogResources;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 
@@ -59,7 +59,8 @@ final class FakeLogServer implements AutoCloseable {
 
     private static FakeLogServer start(LogSigningKeys key, Path directory, String name) throws IOException {
         LogStore store = LogStore.open(directory);
-        FakeLogServer log = new FakeLogServer(key, store, name, HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0));
+        FakeLogServer log =
+                new FakeLogServer(key, store, name, HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0));
         TiledLogResources files = new TiledLogResources(store, () -> log.published);
         log.server.createContext("/", exchange -> {
             String path = exchange.getRequestURI().getPath();

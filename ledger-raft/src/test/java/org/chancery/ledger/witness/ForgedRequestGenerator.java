@@ -37,7 +37,8 @@ final class ForgedRequestGenerator {
      * @param last the size that the witness has cosigned; its proof to a larger size has several hashes
      * @param cosignature the witness's cosignature for that size
      */
-    ForgedRequestGenerator(ForkableLogFixture log, int last, SignedNote.Signature cosignature, Path directory, long seed) {
+    ForgedRequestGenerator(
+            ForkableLogFixture log, int last, SignedNote.Signature cosignature, Path directory, long seed) {
         this.log = log;
         this.last = last;
         this.random = new Random(seed);
@@ -116,7 +117,9 @@ final class ForgedRequestGenerator {
             add(next, "proof reversed", last, right.reversed(), note);
         }
         for (Hash hash : List.of(
-                new Hash(MerkleHasher.empty()), log.head(last).root(), log.head(next).root())) {
+                new Hash(MerkleHasher.empty()),
+                log.head(last).root(),
+                log.head(next).root())) {
             List<Hash> longer = new ArrayList<>(right);
             longer.add(random.nextInt(right.size() + 1), hash);
             add(next, "proof with " + hash.hex(), last, longer, note);
@@ -153,7 +156,8 @@ final class ForgedRequestGenerator {
     private void addForgedSignatures(int next) {
         SignedNote note = log.checkpoint(next);
         SignedNote.Signature genuine = note.signatures().getFirst();
-        SignedNote.Signature attackerSignature = sign(attacker, log.head(next)).signatures().getFirst();
+        SignedNote.Signature attackerSignature =
+                sign(attacker, log.head(next)).signatures().getFirst();
         SignedNote.Signature older = log.checkpoint(last - 1).signatures().getFirst();
         Map<String, List<SignedNote.Signature>> forged = new LinkedHashMap<>();
         forged.put("of a thief", List.of(attackerSignature));

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.CertificationStatus;
+import org.chancery.ledger.ConformanceStatement;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +57,8 @@ class RemoteCertificateCacheTest {
     }
 
     private HttpWitnessClient remote() {
-        return new HttpWitnessClient(new BoundedHttpClient(), URI.create("http://127.0.0.1:" + server.port()), court.witness.key());
+        return new HttpWitnessClient(
+                new BoundedHttpClient(), URI.create("http://127.0.0.1:" + server.port()), court.witness.key());
     }
 
     /** Starts a node without local witnesses. */
@@ -69,13 +70,14 @@ class RemoteCertificateCacheTest {
                 List.of(remote),
                 List.of(),
                 own -> CertificationPolicyFile.open(keys, ORIGIN, own, true),
-                Optional.of(
-                        new RemoteConformancePoller(ORIGIN, List.of(remote), keys, temp.resolve("kept"), Duration.ofMillis(20))),
+                Optional.of(new RemoteConformancePoller(
+                        ORIGIN, List.of(remote), keys, temp.resolve("kept"), Duration.ofMillis(20))),
                 CosignatureCollector.MIN_INTERVAL);
         node.startChecking(() -> (leaf, record) -> List.of());
         node.offer(
                 log.published(),
-                new TiledLogClient(new BoundedHttpClient(), log.address()).viewAt(log.store().head().size()));
+                new TiledLogClient(new BoundedHttpClient(), log.address())
+                        .viewAt(log.store().head().size()));
         return node;
     }
 
@@ -90,7 +92,10 @@ class RemoteCertificateCacheTest {
     @Test
     void certificationNeedsTheRemoteSignature() throws Exception {
         try (CosignatureCollector node = startNode()) {
-            await(() -> node.certificationStatus("c", 0).reasons().getOrDefault("court", "").contains("issued no statement"));
+            await(() -> node.certificationStatus("c", 0)
+                    .reasons()
+                    .getOrDefault("court", "")
+                    .contains("issued no statement"));
             assertThat(node.certificationStatus("c", 0).isCertified()).isFalse();
             assertThat(node.certificationStatus("c", 0).missing()).containsExactly("court");
             assertThat(node.certificates("c", 0)).isEmpty();
@@ -136,7 +141,8 @@ class RemoteCertificateCacheTest {
     }
 
     private LogView view() {
-        return new TiledLogClient(new BoundedHttpClient(), log.address()).viewAt(log.store().head().size());
+        return new TiledLogClient(new BoundedHttpClient(), log.address())
+                .viewAt(log.store().head().size());
     }
 
     /** A witness that contradicts its certificate retracts it until it certifies again, even across restarts. */
@@ -176,7 +182,8 @@ class RemoteCertificateCacheTest {
     private void serveStatement(ConformanceStatement statement) {
         String path = "/" + Witness.originHash(ORIGIN) + "/lawfulness";
         log.overrides.put(
-                path + "/" + statement.findingsDigest().hex(), statement.findingsText().getBytes(StandardCharsets.UTF_8));
+                path + "/" + statement.findingsDigest().hex(),
+                statement.findingsText().getBytes(StandardCharsets.UTF_8));
         log.overrides.put(path, statement.note().getBytes(StandardCharsets.UTF_8));
     }
 
@@ -216,7 +223,8 @@ class RemoteCertificateCacheTest {
     @Test
     void certificatesMissedBeforeARestartAreFetched() throws Exception {
         ConformanceStatement statement = court.certify(court.statement("c", 0, 0, "followed"));
-        FileSigningKey key = FileSigningKey.open(temp.resolve("own.p12"), Witness.CONFORMANCE_ROLE, "w.example/lawfulness");
+        FileSigningKey key =
+                FileSigningKey.open(temp.resolve("own.p12"), Witness.CONFORMANCE_ROLE, "w.example/lawfulness");
         CaseCertificateIssuer own = new CaseCertificateIssuer(temp.resolve("own"), key, Clock.systemUTC());
         own.sign(List.of(court.statement("c", 0, 0, "followed")));
 
@@ -224,7 +232,8 @@ class RemoteCertificateCacheTest {
         RemoteCertificateCache others = new RemoteCertificateCache(ORIGIN, remote(), stored);
         others.backfillFrom(own);
         TreeHead head = log.store().head();
-        PublishedLog published = new PublishedLog(head, new TiledLogClient(new BoundedHttpClient(), log.address()).viewAt(head.size()));
+        PublishedLog published =
+                new PublishedLog(head, new TiledLogClient(new BoundedHttpClient(), log.address()).viewAt(head.size()));
         for (int round = 0; round < 32 && stored.find("c").isEmpty(); round++) {
             others.poll(List.of(court.witness.conformanceKey()), statement, published);
         }
@@ -233,7 +242,8 @@ class RemoteCertificateCacheTest {
     }
 
     private void serve(CaseCertificateNote certificate) {
-        log.overrides.put(path(certificate.caseName()), certificate.note().render().getBytes(StandardCharsets.UTF_8));
+        log.overrides.put(
+                path(certificate.caseName()), certificate.note().render().getBytes(StandardCharsets.UTF_8));
     }
 
     /** The policy is reloaded, so a removed witness stops counting immediately. */
@@ -253,11 +263,13 @@ class RemoteCertificateCacheTest {
         }
     }
 
-    private Optional<CaseCertificateNote> runRounds(RemoteCertificateCache certificates, ConformanceStatement statement, int rounds)
+    private Optional<CaseCertificateNote> runRounds(
+            RemoteCertificateCache certificates, ConformanceStatement statement, int rounds)
             throws RemoteWitnessException {
         PublishedLog published = new PublishedLog(
                 log.store().head(),
-                new TiledLogClient(new BoundedHttpClient(), log.address()).viewAt(log.store().head().size()));
+                new TiledLogClient(new BoundedHttpClient(), log.address())
+                        .viewAt(log.store().head().size()));
         for (int i = 0; i < rounds; i++) {
             certificates.poll(List.of(court.witness.conformanceKey()), statement, published);
         }
@@ -287,7 +299,8 @@ class RemoteCertificateCacheTest {
         assertThat(log.requestedPaths.stream().filter(path::equals))
                 .as("in rounds 1, 2, 4, 8, 16")
                 .hasSize(5);
-        assertThat(log.requestedPaths.stream().filter(requested -> requested.contains("/certificates/") && !requested.equals(path)))
+        assertThat(log.requestedPaths.stream()
+                        .filter(requested -> requested.contains("/certificates/") && !requested.equals(path)))
                 .as("it has judged one entry")
                 .isEmpty();
     }
@@ -298,7 +311,8 @@ class RemoteCertificateCacheTest {
         RemoteCertificateCache certificates = createCache(remote().prefix());
         ConformanceStatement statement = court.certify(court.statement("c", 0, 0, "followed"));
         certificates.onCaseViewed("c", 0);
-        assertThat(runRounds(certificates, statement, 1).orElseThrow().verdict()).isEqualTo(CertificationStatus.Verdict.FOLLOWED);
+        assertThat(runRounds(certificates, statement, 1).orElseThrow().verdict())
+                .isEqualTo(CertificationStatus.Verdict.FOLLOWED);
         log.appendAndPublish("{\"case\":\"c\",\"v\":3}");
         ConformanceStatement more = court.certify(court.statement("c", 0, 1, "deviated"));
         certificates.onCaseViewed("c", 0);
@@ -307,14 +321,16 @@ class RemoteCertificateCacheTest {
                 .isEqualTo(CertificationStatus.Verdict.FOLLOWED);
         runRounds(certificates, more, 3);
         certificates.onCaseViewed("c", 0);
-        assertThat(runRounds(certificates, more, 1).orElseThrow().verdict()).isEqualTo(CertificationStatus.Verdict.DEVIATED);
+        assertThat(runRounds(certificates, more, 1).orElseThrow().verdict())
+                .isEqualTo(CertificationStatus.Verdict.DEVIATED);
     }
 
     /** An invalid certificate is reported for its own case and does not block other cases. */
     @Test
     void rejectionIsReportedAndOtherCasesAreFetched() throws Exception {
         log.appendAndPublish("{\"case\":\"d\",\"v\":3}");
-        ConformanceStatement statement = court.certify(court.statement("c", 1, 1, "followed"), court.statement("d", 1, 1, "followed"));
+        ConformanceStatement statement =
+                court.certify(court.statement("c", 1, 1, "followed"), court.statement("d", 1, 1, "followed"));
         RemoteCertificateCache certificates = createCache(remote().prefix());
         certificates.onCaseViewed("c", 0);
         certificates.onCaseViewed("d", 1);
@@ -350,8 +366,9 @@ class RemoteCertificateCacheTest {
             assertThat(runRounds(certificates, statement, 1)).isEmpty();
             assertThat(certificates.find("d")).isPresent();
             assertThat(certificates.rejectionReason("c"))
-                    .hasValueSatisfying(reason ->
-                            assertThat(reason).contains("cannot be fetched").contains(status == 200 ? "more than" : "500"));
+                    .hasValueSatisfying(reason -> assertThat(reason)
+                            .contains("cannot be fetched")
+                            .contains(status == 200 ? "more than" : "500"));
             log.requestedPaths.clear();
             assertThat(runRounds(certificates, statement, 2)).isEmpty();
             assertThat(log.requestedPaths.stream().filter(path("c")::equals))

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.ledger.CaseStatement;
-import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
+import org.chancery.ledger.Hash;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.VerifierKey;
@@ -50,7 +50,8 @@ class RemoteCertificateFetcherTest {
             atThree = log.store().head().size() == 3 ? log.store().head() : atThree;
         }
         court = new CertifyingWitnessFixture(temp.resolve("court"), log);
-        remote = new RemoteCertificateFetcher(ORIGIN, new HttpWitnessClient(new BoundedHttpClient(), log.address(), court.witness.key()));
+        remote = new RemoteCertificateFetcher(
+                ORIGIN, new HttpWitnessClient(new BoundedHttpClient(), log.address(), court.witness.key()));
         conformance = court.certify();
     }
 
@@ -63,7 +64,8 @@ class RemoteCertificateFetcherTest {
     private Optional<CaseCertificateNote> fetch() throws RemoteWitnessException, IOException {
         PublishedLog published = new PublishedLog(
                 log.store().head(),
-                new TiledLogClient(new BoundedHttpClient(), log.address()).viewAt(log.store().head().size()));
+                new TiledLogClient(new BoundedHttpClient(), log.address())
+                        .viewAt(log.store().head().size()));
         return remote.fetch("c", last, List.of(court.witness.conformanceKey()), known, own, conformance, published);
     }
 
@@ -109,7 +111,8 @@ class RemoteCertificateFetcherTest {
                 court.sign(court.statement("c", 0, 3, "deviated"), NOON).note().render();
         serve(text.replace("\"deviated\"", "\"followed\""));
         assertRejected("signature is invalid");
-        FileSigningKey attacker = FileSigningKey.open(temp.resolve("thief.p12"), "lawfulness", "thief.example/lawfulness");
+        FileSigningKey attacker =
+                FileSigningKey.open(temp.resolve("thief.p12"), "lawfulness", "thief.example/lawfulness");
         serve(CertifyingWitnessFixture.sign(attacker, genuine(), NOON));
         assertRejected("signed by thief.example/lawfulness, not by the key that is trusted for it");
         serve("<html>moved</html>\n");
@@ -236,7 +239,8 @@ class RemoteCertificateFetcherTest {
     void keyThatIsNotTrustedAnyMoreCountsNoMore() throws Exception {
         signAndServe(genuine());
         VerifierKey other = log.key.verifierKey();
-        PublishedLog published = new PublishedLog(log.store().head(), new TiledLogClient(new BoundedHttpClient(), log.address()).viewAt(5));
+        PublishedLog published = new PublishedLog(
+                log.store().head(), new TiledLogClient(new BoundedHttpClient(), log.address()).viewAt(5));
         assertRejected(
                 () -> remote.fetch("c", last, List.of(other), known, own, conformance, published),
                 "signed by " + CertifyingWitnessFixture.NAME);

@@ -15,11 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
+import org.chancery.ledger.Hash;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.verify.SignedNote;
 import org.junit.jupiter.api.AfterEach;
@@ -62,7 +62,8 @@ class RemoteConformancePollerTest {
 
     private CosignatureCollector startNode(URI address) {
         HttpWitnessClient remote = new HttpWitnessClient(new BoundedHttpClient(), address, court.key());
-        poller = new RemoteConformancePoller(ORIGIN, List.of(remote), keys, temp.resolve("kept"), Duration.ofMillis(20));
+        poller =
+                new RemoteConformancePoller(ORIGIN, List.of(remote), keys, temp.resolve("kept"), Duration.ofMillis(20));
         return CosignatureCollector.start(
                 ORIGIN,
                 List.of(remote),
@@ -114,7 +115,9 @@ class RemoteConformancePollerTest {
     }
 
     private boolean reportsFailure(String reason) {
-        return status().checkerFailure().filter(failure -> failure.reason().contains(reason)).isPresent();
+        return status().checkerFailure()
+                .filter(failure -> failure.reason().contains(reason))
+                .isPresent();
     }
 
     @Test
@@ -137,8 +140,8 @@ class RemoteConformancePollerTest {
     @Test
     void unresponsiveCheckerDoesNotBlockOthers() throws Exception {
         publishStatement();
-        HttpWitnessClient responsive =
-                new HttpWitnessClient(new BoundedHttpClient(), URI.create("http://127.0.0.1:" + server.port()), court.key());
+        HttpWitnessClient responsive = new HttpWitnessClient(
+                new BoundedHttpClient(), URI.create("http://127.0.0.1:" + server.port()), court.key());
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 Witness slow = Witness.open(
                         temp.resolve("slow"), "slow.example/w", List.of(log.key.verifierKey()), Clock.systemUTC());
@@ -146,7 +149,9 @@ class RemoteConformancePollerTest {
                         ORIGIN,
                         List.of(
                                 new HttpWitnessClient(
-                                        new BoundedHttpClient(), URI.create("http://127.0.0.1:" + silent.getLocalPort()), slow.key()),
+                                        new BoundedHttpClient(),
+                                        URI.create("http://127.0.0.1:" + silent.getLocalPort()),
+                                        slow.key()),
                                 responsive),
                         keys,
                         temp.resolve("both"),
@@ -163,10 +168,10 @@ class RemoteConformancePollerTest {
     /** A witness that has not responded yet must not appear to have no findings. */
     @Test
     void trustedCheckerWithoutAResponseIsReported() throws Exception {
-        HttpWitnessClient witness =
-                new HttpWitnessClient(new BoundedHttpClient(), URI.create("http://127.0.0.1:" + server.port()), court.key());
-        try (RemoteConformancePoller waiting =
-                new RemoteConformancePoller(ORIGIN, List.of(witness), keys, temp.resolve("waiting"), Duration.ofMillis(20))) {
+        HttpWitnessClient witness = new HttpWitnessClient(
+                new BoundedHttpClient(), URI.create("http://127.0.0.1:" + server.port()), court.key());
+        try (RemoteConformancePoller waiting = new RemoteConformancePoller(
+                ORIGIN, List.of(witness), keys, temp.resolve("waiting"), Duration.ofMillis(20))) {
             assertThat(waiting.failure(court.key().name()))
                     .contains(new CheckerFailure("it has not responded yet", false));
             publishStatement();
@@ -223,8 +228,8 @@ class RemoteConformancePollerTest {
     @Test
     void statementOfAnotherHistoryIsNotShown() throws Exception {
         attestor = court.createAttestor(ORIGIN, () -> (leaf, record) -> List.of());
-        ForkableLogFixture fork =
-                ForkableLogFixture.create(Files.createDirectory(temp.resolve("lie")), 20).fork();
+        ForkableLogFixture fork = ForkableLogFixture.create(Files.createDirectory(temp.resolve("lie")), 20)
+                .fork();
         TreeHead other = fork.head(7);
         attestor.attest(other, new LogView() {
             @Override

@@ -14,8 +14,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.ConformanceChecker;
-import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceCheckerFactory;
+import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.verify.ConformanceNote;
 import org.chancery.ledger.verify.MerkleHasher;
@@ -32,7 +32,8 @@ class RemoteLogMonitorTest {
 
     private static final String ORIGIN = "chancery.example/main";
     private static final byte[] MODEL = "<definitions/>".getBytes(StandardCharsets.UTF_8);
-    private static final String HASH = Base64.getUrlEncoder().withoutPadding().encodeToString(MerkleHasher.sha256(MODEL));
+    private static final String HASH =
+            Base64.getUrlEncoder().withoutPadding().encodeToString(MerkleHasher.sha256(MODEL));
 
     @TempDir
     private Path temp;
@@ -55,7 +56,9 @@ class RemoteLogMonitorTest {
                     modelMissing = models.findByHash(HASH).isEmpty();
                     return modelMissing ? List.of(new ConformanceFinding.Unchecked(leaf, "no model")) : List.of();
                 }
-                return text.equals("{\"n\":5}") ? List.of(new ConformanceFinding.Deviation("c", leaf, "T", "no")) : List.of();
+                return text.equals("{\"n\":5}")
+                        ? List.of(new ConformanceFinding.Deviation("c", leaf, "T", "no"))
+                        : List.of();
             }
 
             @Override
@@ -70,7 +73,8 @@ class RemoteLogMonitorTest {
         log = FakeLogServer.start(temp, ORIGIN);
         log.overrides.put("/models/" + HASH, MODEL);
         witness = Witness.open(temp.resolve("witness"), "w.example", List.of(log.key.verifierKey()), clock);
-        monitor = new RemoteLogMonitor(witness, new BoundedHttpClient(), log.address(), List.of(), Optional.of(checkerFactory()), clock);
+        monitor = new RemoteLogMonitor(
+                witness, new BoundedHttpClient(), log.address(), List.of(), Optional.of(checkerFactory()), clock);
     }
 
     @AfterEach
@@ -108,7 +112,9 @@ class RemoteLogMonitorTest {
         log.overrides.clear();
         log.growTo(10);
         assertThat(pollAndCheck().orElseThrow().findings())
-                .containsExactly(new ConformanceFinding.Unchecked(3, "no model"), new ConformanceFinding.Deviation("c", 5, "T", "no"));
+                .containsExactly(
+                        new ConformanceFinding.Unchecked(3, "no model"),
+                        new ConformanceFinding.Deviation("c", 5, "T", "no"));
         assertThat(monitor.auditor().orElseThrow().missingModelReasons())
                 .singleElement()
                 .satisfies(reason -> assertThat(reason).contains("404"));
@@ -128,7 +134,9 @@ class RemoteLogMonitorTest {
                 .getBytes(StandardCharsets.UTF_8);
         log.overrides.put("/tile/entries/000.p/7", hidden);
         assertThat(pollAndCheck()).isEmpty();
-        assertThat(witness.latestCheckpoint(ORIGIN)).as("its tiles are consistent").isPresent();
+        assertThat(witness.latestCheckpoint(ORIGIN))
+                .as("its tiles are consistent")
+                .isPresent();
         assertThat(monitor.auditor().orElseThrow().failure().orElseThrow()).satisfies(failure -> {
             assertThat(failure.reason()).contains("did not lead to the root");
             assertThat(failure.permanent()).isFalse();
@@ -141,7 +149,9 @@ class RemoteLogMonitorTest {
 
     private void awaitFindings(int count) throws InterruptedException {
         long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-        while (pollAndCheck().filter(statement -> statement.findings().size() == count).isEmpty()) {
+        while (pollAndCheck()
+                .filter(statement -> statement.findings().size() == count)
+                .isEmpty()) {
             assertThat(System.nanoTime()).isLessThan(end);
             Thread.sleep(20);
         }

@@ -96,7 +96,9 @@ class SplitViewDetectorTest {
             assertThat(CheckpointText.of(one).head())
                     .isNotEqualTo(CheckpointText.of(other).head());
         });
-        assertThat(poll(toUs, us)).as("its own memory is as it was").isInstanceOf(CheckpointPoller.Result.Unchanged.class);
+        assertThat(poll(toUs, us))
+                .as("its own memory is as it was")
+                .isInstanceOf(CheckpointPoller.Result.Unchanged.class);
     }
 
     @Test
@@ -143,9 +145,11 @@ class SplitViewDetectorTest {
     void logThatChangesItsHistoryIsRejectedAndBothAreKept() throws Exception {
         servePeerHistory("other");
         growAndCosign(300, 300);
-        assertThat(poll(toThem, us)).isEqualTo(new CheckpointPoller.Result.Rejected(AddCheckpointResponse.Reason.SPLIT_VIEW));
+        assertThat(poll(toThem, us))
+                .isEqualTo(new CheckpointPoller.Result.Rejected(AddCheckpointResponse.Reason.SPLIT_VIEW));
         toThem.growTo(310);
-        assertThat(poll(toThem, us)).isEqualTo(new CheckpointPoller.Result.Rejected(AddCheckpointResponse.Reason.NOT_CONSISTENT));
+        assertThat(poll(toThem, us))
+                .isEqualTo(new CheckpointPoller.Result.Rejected(AddCheckpointResponse.Reason.NOT_CONSISTENT));
         assertThat(witnessedLog().splitViews()).hasSize(1);
         assertThat(witnessedLog().inconsistencies()).hasSize(1);
         assertThat(us.latestCheckpoint(ORIGIN).map(SignedNote::text)).isEqualTo(Optional.of(text(toUs)));
@@ -167,7 +171,8 @@ class SplitViewDetectorTest {
             maliciousPeer.overrides.put(
                     "/" + Witness.originHash(ORIGIN) + "/checkpoint",
                     maliciousPeer.published().note().getBytes("UTF-8"));
-            SplitViewDetector misledDetector = new SplitViewDetector(us, new BoundedHttpClient(), maliciousPeer.address());
+            SplitViewDetector misledDetector =
+                    new SplitViewDetector(us, new BoundedHttpClient(), maliciousPeer.address());
             assertThat(misledDetector.compare(ORIGIN, new TiledLogClient(new BoundedHttpClient(), toUs.address())))
                     .isInstanceOf(Result.Invalid.class);
         }

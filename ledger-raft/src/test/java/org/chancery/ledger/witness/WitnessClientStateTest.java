@@ -24,7 +24,8 @@ class WitnessClientStateTest {
     @TempDir
     private Path temp;
 
-    private record FakeClient(Function<AddCheckpointRequest, AddCheckpointResponse> responses) implements WitnessClient {
+    private record FakeClient(Function<AddCheckpointRequest, AddCheckpointResponse> responses)
+            implements WitnessClient {
 
         @Override
         public WitnessKey key() {
@@ -52,18 +53,19 @@ class WitnessClientStateTest {
         WitnessClientState state = new WitnessClientState(new FakeClient(request -> {
             throw new IllegalArgumentException("URI with undefined scheme");
         }));
-        assertThat(state.cosign(log.checkpoint(9), log.head(9), view(log)))
-                .isEmpty();
+        assertThat(state.cosign(log.checkpoint(9), log.head(9), view(log))).isEmpty();
         assertThat(errorOf(state).orElseThrow()).contains("unreachable", "undefined scheme");
     }
 
     @Test
     void lostEntriesAreReportedOnlyIfTheWitnessIsAhead() {
         ForkableLogFixture log = ForkableLogFixture.create(temp, 9);
-        WitnessClientState ahead = new WitnessClientState(new FakeClient(request -> new AddCheckpointResponse.Conflict(7)));
+        WitnessClientState ahead =
+                new WitnessClientState(new FakeClient(request -> new AddCheckpointResponse.Conflict(7)));
         assertThat(ahead.cosign(log.checkpoint(5), log.head(5), view(log))).isEmpty();
         assertThat(errorOf(ahead)).as("the checkpoint is only an older one").isEmpty();
-        WitnessClientState beyond = new WitnessClientState(new FakeClient(request -> new AddCheckpointResponse.Conflict(10)));
+        WitnessClientState beyond =
+                new WitnessClientState(new FakeClient(request -> new AddCheckpointResponse.Conflict(10)));
         assertThat(beyond.cosign(log.checkpoint(5), log.head(5), view(log))).isEmpty();
         assertThat(errorOf(beyond).orElseThrow()).contains("10 entries", "the 9 that this log has", "lost");
     }

@@ -41,7 +41,8 @@ class WitnessCrashTest {
             for (FaultyDisk.Fault fault : faults) {
                 for (boolean powerLost : new boolean[] {false, true}) {
                     FaultyDisk disk = new FaultyDisk(crashAt, fault);
-                    Path directory = temp.resolve(crashAt + "-" + fault.getClass().getSimpleName() + "-" + powerLost);
+                    Path directory =
+                            temp.resolve(crashAt + "-" + fault.getClass().getSimpleName() + "-" + powerLost);
                     int acknowledged = runUntilCrash(log, directory, disk);
                     if (acknowledged == SIZES.length) {
                         continue;
@@ -109,10 +110,13 @@ class WitnessCrashTest {
             assertThat(size).isIn(last, next);
             if (acknowledged > 0) {
                 // Signing this fork would give any holder of the last cosignature proof against the witness.
-                AddCheckpointResponse forkResponse = witness.addCheckpoint(log.fork().request((int) size, 12));
-                assertThat(forkResponse).isEqualTo(new AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason.NOT_CONSISTENT));
+                AddCheckpointResponse forkResponse =
+                        witness.addCheckpoint(log.fork().request((int) size, 12));
+                assertThat(forkResponse)
+                        .isEqualTo(new AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason.NOT_CONSISTENT));
             }
-            assertThat(witness.addCheckpoint(log.request((int) size, 15))).isInstanceOf(AddCheckpointResponse.Cosigned.class);
+            assertThat(witness.addCheckpoint(log.request((int) size, 15)))
+                    .isInstanceOf(AddCheckpointResponse.Cosigned.class);
         }
         try (Stream<Path> files = Files.walk(directory)) {
             assertThat(files.filter(file -> file.toString().endsWith(".tmp"))).isEmpty();

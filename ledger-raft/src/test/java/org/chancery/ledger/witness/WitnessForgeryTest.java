@@ -38,12 +38,15 @@ class WitnessForgeryTest {
                 temp.resolve("witness"), "court.example/witness", List.of(log.verifierKey()), Clock.systemUTC())) {
             AddCheckpointResponse first = witness.addCheckpoint(log.request(0, LAST));
             Optional<SignedNote> newest = witness.latestCheckpoint(ForkableLogFixture.ORIGIN);
-            Map<String, byte[]> forged =
-                    new ForgedRequestGenerator(log, LAST, ((AddCheckpointResponse.Cosigned) first).signature(), temp, seed).all();
+            Map<String, byte[]> forged = new ForgedRequestGenerator(
+                            log, LAST, ((AddCheckpointResponse.Cosigned) first).signature(), temp, seed)
+                    .all();
             Map<String, Integer> responses = new TreeMap<>();
             forged.forEach((name, request) -> {
                 AddCheckpointResponse response = witness.addCheckpoint(request);
-                assertThat(response).as("seed " + seed + ": " + name).isNotInstanceOf(AddCheckpointResponse.Cosigned.class);
+                assertThat(response)
+                        .as("seed " + seed + ": " + name)
+                        .isNotInstanceOf(AddCheckpointResponse.Cosigned.class);
                 responses.merge(
                         response instanceof AddCheckpointResponse.Rejected rejected
                                 ? rejected.reason().name()
@@ -67,7 +70,8 @@ class WitnessForgeryTest {
                     .isEqualTo(newest.map(SignedNote::render));
             for (int next : new int[] {LAST, LAST + 1, 2 * LAST, log.size()}) {
                 int old = next == LAST + 1 ? LAST : next == 2 * LAST ? LAST + 1 : next == LAST ? LAST : 2 * LAST;
-                assertThat(witness.addCheckpoint(log.request(old, next))).isInstanceOf(AddCheckpointResponse.Cosigned.class);
+                assertThat(witness.addCheckpoint(log.request(old, next)))
+                        .isInstanceOf(AddCheckpointResponse.Cosigned.class);
             }
         }
     }
@@ -83,11 +87,13 @@ class WitnessForgeryTest {
                         "court.example/witness",
                         List.of(log.key.verifierKey()),
                         Clock.systemUTC())) {
-                    CheckpointPoller poller = new CheckpointPoller(new TiledLogClient(new BoundedHttpClient(), log.address()), witness);
+                    CheckpointPoller poller =
+                            new CheckpointPoller(new TiledLogClient(new BoundedHttpClient(), log.address()), witness);
                     log.overrides.clear();
                     log.growTo(300 + i);
                     assertThat(poller.poll()).isEqualTo(new CheckpointPoller.Result.Cosigned("log.example", 300 + i));
-                    Optional<String> newest = witness.latestCheckpoint("log.example").map(SignedNote::render);
+                    Optional<String> newest =
+                            witness.latestCheckpoint("log.example").map(SignedNote::render);
                     log.growTo(301 + i);
                     byte[] published = log.published().note().getBytes(StandardCharsets.UTF_8);
                     log.overrides.put("/checkpoint", flipBit(published));
@@ -119,10 +125,15 @@ class WitnessForgeryTest {
             List<String> tiles = List.of("/tile/0/000", "/tile/0/001", "/tile/0/002.p/8", "/tile/1/000.p/2");
             for (int i = 0; i < 100; i++) {
                 for (String tile : tiles) {
-                    log.overrides.put(tile, scramble(files.get(tile).orElseThrow().body()));
+                    log.overrides.put(
+                            tile, scramble(files.get(tile).orElseThrow().body()));
                 }
-                CheckpointPoller.Result result = new CheckpointPoller(new TiledLogClient(new BoundedHttpClient(), log.address()), witness).poll();
-                assertThat(result).as("seed " + seed + ": " + i).isNotInstanceOf(CheckpointPoller.Result.Cosigned.class);
+                CheckpointPoller.Result result = new CheckpointPoller(
+                                new TiledLogClient(new BoundedHttpClient(), log.address()), witness)
+                        .poll();
+                assertThat(result)
+                        .as("seed " + seed + ": " + i)
+                        .isNotInstanceOf(CheckpointPoller.Result.Cosigned.class);
                 assertThat(witness.latestCheckpoint("log.example").map(SignedNote::render))
                         .isEqualTo(newest);
             }
@@ -176,7 +187,9 @@ class WitnessForgeryTest {
             for (int i = 0; i < 100; i++) {
                 log.overrides.put("/models/" + hash, i % 2 == 0 ? flipBit(model) : scramble(model));
                 HttpModelSource models = new HttpModelSource(new BoundedHttpClient(), log.address(), Clock.systemUTC());
-                assertThat(models.findByHash(hash)).as("seed " + seed + ": " + i).isEmpty();
+                assertThat(models.findByHash(hash))
+                        .as("seed " + seed + ": " + i)
+                        .isEmpty();
             }
             log.overrides.put("/models/" + hash, model);
             assertThat(new HttpModelSource(new BoundedHttpClient(), log.address(), Clock.systemUTC()).findByHash(hash))

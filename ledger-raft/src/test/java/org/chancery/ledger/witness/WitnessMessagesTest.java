@@ -27,18 +27,21 @@ class WitnessMessagesTest {
         for (Locale locale : List.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE)) {
             WitnessMessages messages = new WitnessMessages(locale);
             for (AddCheckpointResponse.Reason reason : AddCheckpointResponse.Reason.values()) {
-                assertThat(messages.describePoll(new CheckpointPoller.Result.Rejected(reason))).isNotBlank();
+                assertThat(messages.describePoll(new CheckpointPoller.Result.Rejected(reason)))
+                        .isNotBlank();
             }
             assertThat(messages.describePoll(new CheckpointPoller.Result.Cosigned("log", 1234567)))
                     .contains("log")
                     .contains("1234567");
-            assertThat(messages.describePoll(new CheckpointPoller.Result.Unchanged("log", 7))).contains("7");
+            assertThat(messages.describePoll(new CheckpointPoller.Result.Unchanged("log", 7)))
+                    .contains("7");
             assertThat(messages.describePoll(new CheckpointPoller.Result.RolledBack("log", 3, 7)))
                     .contains("3")
                     .contains("7");
             assertThat(messages.describePoll(new CheckpointPoller.Result.Unreadable("x\u001b[2J\ny")))
                     .doesNotContain("\u001b", "\n");
-            assertThat(messages.describePoll(new CheckpointPoller.Result.WriteFailed("why"))).contains("why");
+            assertThat(messages.describePoll(new CheckpointPoller.Result.WriteFailed("why")))
+                    .contains("why");
             URI peer = URI.create("http://peer.example");
             for (SplitViewDetector.Result result : List.of(
                     new SplitViewDetector.Result.Consistent(peer, 7),
@@ -48,7 +51,8 @@ class WitnessMessagesTest {
                     new SplitViewDetector.Result.Unreadable(peer, "why"))) {
                 assertThat(messages.describeComparison(result)).contains("peer.example");
                 Instant since = Instant.parse("2026-11-24T01:02:03Z");
-                assertThat(messages.describeStatus(new PeerComparisonTracker().record(result, since)).contains("2026-11-24T01:02:03Z"))
+                assertThat(messages.describeStatus(new PeerComparisonTracker().record(result, since))
+                                .contains("2026-11-24T01:02:03Z"))
                         .isEqualTo(!result.isCompared());
             }
         }
@@ -56,7 +60,8 @@ class WitnessMessagesTest {
 
     private static Properties bundle(String name) throws IOException {
         Properties properties = new Properties();
-        try (Reader reader = new InputStreamReader(WitnessMessages.class.getResourceAsStream(name), StandardCharsets.UTF_8)) {
+        try (Reader reader =
+                new InputStreamReader(WitnessMessages.class.getResourceAsStream(name), StandardCharsets.UTF_8)) {
             properties.load(reader);
         }
         return properties;

@@ -51,7 +51,8 @@ class WitnessPersistenceTest {
     void signedStateSurvivesARestart() {
         witness.addCheckpoint(log.request(0, 7));
         WitnessKey key = witness.key();
-        witness.addCheckpoint(ForkableLogFixture.request(7, List.of(), log.fork().checkpoint(7)));
+        witness.addCheckpoint(
+                ForkableLogFixture.request(7, List.of(), log.fork().checkpoint(7)));
         witness.close();
         witness = open();
         assertThat(witness.key()).isEqualTo(key);

@@ -116,7 +116,8 @@ class WitnessProcessIT {
             assertThat(nothing.output).contains("NOT COMPARED: 1 of 1 peers", "at 300 entries");
             new CheckpointPoller(new TiledLogClient(new BoundedHttpClient(), log.address()), peer).poll();
             assertThat(run(compare).code).isZero();
-            log.overrides.put("/" + Witness.originHash(ORIGIN) + "/checkpoint", "garbage".getBytes(StandardCharsets.UTF_8));
+            log.overrides.put(
+                    "/" + Witness.originHash(ORIGIN) + "/checkpoint", "garbage".getBytes(StandardCharsets.UTF_8));
             compare.addAll(List.of("--peer", log.address().toString()));
             Outcome unreadable = run(compare);
             assertThat(unreadable.code).isEqualTo(3);

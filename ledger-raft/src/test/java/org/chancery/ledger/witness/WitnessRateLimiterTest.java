@@ -35,9 +35,12 @@ class WitnessRateLimiterTest {
     @Test
     void addressesOfOneNetworkShareAQuota() throws Exception {
         InetAddress one = InetAddress.getByName("2001:db8::1");
-        assertThat(WitnessRateLimiter.network(InetAddress.getByName("2001:db8::ffff:2"))).isEqualTo(WitnessRateLimiter.network(one));
-        assertThat(WitnessRateLimiter.network(InetAddress.getByName("2001:db8:0:1::1"))).isNotEqualTo(WitnessRateLimiter.network(one));
-        assertThat(WitnessRateLimiter.network(InetAddress.getByName("192.0.2.7"))).isEqualTo("192.0.2.7");
+        assertThat(WitnessRateLimiter.network(InetAddress.getByName("2001:db8::ffff:2")))
+                .isEqualTo(WitnessRateLimiter.network(one));
+        assertThat(WitnessRateLimiter.network(InetAddress.getByName("2001:db8:0:1::1")))
+                .isNotEqualTo(WitnessRateLimiter.network(one));
+        assertThat(WitnessRateLimiter.network(InetAddress.getByName("192.0.2.7")))
+                .isEqualTo("192.0.2.7");
     }
 
     @Test

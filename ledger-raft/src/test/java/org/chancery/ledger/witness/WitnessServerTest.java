@@ -78,7 +78,8 @@ class WitnessServerTest {
         assertThat(conflict.body()).isEqualTo("7\n");
 
         assertThat(post("old".getBytes(StandardCharsets.UTF_8)).statusCode()).isEqualTo(400);
-        assertThat(post(ForkableLogFixture.request(9, List.of(), log.checkpoint(8))).statusCode())
+        assertThat(post(ForkableLogFixture.request(9, List.of(), log.checkpoint(8)))
+                        .statusCode())
                 .isEqualTo(400);
         LogSigningKeys attacker = LogSigningKeys.open(temp.resolve("thief.p12"), ForkableLogFixture.ORIGIN);
         SignedNote stolen = SignedNote.parse(
@@ -88,8 +89,10 @@ class WitnessServerTest {
         LogSigningKeys other = LogSigningKeys.open(temp.resolve("other.p12"), "other.example");
         SignedNote unknown = SignedNote.parse(
                 other.sign(log.head(9), Clock.systemUTC().instant()).note());
-        assertThat(post(ForkableLogFixture.request(0, List.of(), unknown)).statusCode()).isEqualTo(404);
-        assertThat(post(ForkableLogFixture.request(7, List.of(), log.checkpoint(9))).statusCode())
+        assertThat(post(ForkableLogFixture.request(0, List.of(), unknown)).statusCode())
+                .isEqualTo(404);
+        assertThat(post(ForkableLogFixture.request(7, List.of(), log.checkpoint(9)))
+                        .statusCode())
                 .isEqualTo(422);
         HttpResponse<String> split =
                 post(ForkableLogFixture.request(7, List.of(), log.fork().checkpoint(7)));
@@ -104,7 +107,9 @@ class WitnessServerTest {
         assertThat(get(path).statusCode()).isEqualTo(404);
         post(log.request(0, 7));
         assertThat(get(path).body())
-                .isEqualTo(witness.latestCheckpoint(ForkableLogFixture.ORIGIN).orElseThrow().render());
+                .isEqualTo(witness.latestCheckpoint(ForkableLogFixture.ORIGIN)
+                        .orElseThrow()
+                        .render());
         assertThat(get("/" + Witness.originHash("other") + "/checkpoint").statusCode())
                 .isEqualTo(404);
         assertThat(get("/witness.vkey").body()).isEqualTo(witness.key().text() + "\n");
@@ -201,7 +206,8 @@ class WitnessServerTest {
         Checkpoint checkpoint = checkpoint(9);
         try (CosignatureCollector collector = createCollector(Duration.ofHours(1))) {
             collector.offer(checkpoint, view());
-            Checkpoint cosigned = collector.awaitCosigned(9, Duration.ofSeconds(60)).orElseThrow();
+            Checkpoint cosigned =
+                    collector.awaitCosigned(9, Duration.ofSeconds(60)).orElseThrow();
             SignedNote note = SignedNote.parse(cosigned.note());
             assertThat(note.signatures()).hasSize(2);
             assertThat(witness.key().verify(note)).isInstanceOf(WitnessKey.CosignatureStatus.Cosigned.class);
@@ -220,7 +226,8 @@ class WitnessServerTest {
                 ForkableLogFixture.ORIGIN,
                 List.of(remote),
                 List.of(),
-                keys -> CertificationPolicyFile.open(temp.resolve("sealing.policy"), ForkableLogFixture.ORIGIN, keys, true),
+                keys -> CertificationPolicyFile.open(
+                        temp.resolve("sealing.policy"), ForkableLogFixture.ORIGIN, keys, true),
                 Optional.empty(),
                 interval);
     }
@@ -229,8 +236,8 @@ class WitnessServerTest {
     @Test
     void cosignatureOfAnExpiredKeyIsNotShown() throws Exception {
         try (CosignatureCollector collector = createCollector(CosignatureCollector.MIN_INTERVAL)) {
-            collector.setLogKeys(List.of(
-                    LogSigningKeys.open(temp.resolve("next.p12"), ForkableLogFixture.ORIGIN).verifierKey()));
+            collector.setLogKeys(List.of(LogSigningKeys.open(temp.resolve("next.p12"), ForkableLogFixture.ORIGIN)
+                    .verifierKey()));
             for (int size : new int[] {8, 9}) { // the second round starts after the first has finished
                 collector.offer(checkpoint(size), view());
                 long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);

@@ -89,7 +89,10 @@ class WitnessTest {
         lines.add(new SignedNote.Signature(ForkableLogFixture.ORIGIN, 7, new byte[64]));
         assertThat(witness.addCheckpoint(ForkableLogFixture.request(0, List.of(), new SignedNote(note.text(), lines))))
                 .isInstanceOf(AddCheckpointResponse.Cosigned.class);
-        assertThat(witness.latestCheckpoint(ForkableLogFixture.ORIGIN).orElseThrow().signatures()).hasSize(2);
+        assertThat(witness.latestCheckpoint(ForkableLogFixture.ORIGIN)
+                        .orElseThrow()
+                        .signatures())
+                .hasSize(2);
     }
 
     @Test
@@ -103,7 +106,8 @@ class WitnessTest {
                 CLOCK);
         SignedNote note = SignedNote.parse(second.sign(log.head(3), NOW).note());
         assertThat(note.text().lines()).hasSize(4);
-        assertThat(witness.addCheckpoint(ForkableLogFixture.request(0, List.of(), note))).isInstanceOf(AddCheckpointResponse.Cosigned.class);
+        assertThat(witness.addCheckpoint(ForkableLogFixture.request(0, List.of(), note)))
+                .isInstanceOf(AddCheckpointResponse.Cosigned.class);
     }
 
     // 404, 403
@@ -130,7 +134,9 @@ class WitnessTest {
         altered[3] ^= 1;
         SignedNote.Signature bad = new SignedNote.Signature(good.name(), good.keyId(), altered);
         for (List<SignedNote.Signature> lines : List.of(List.of(bad), List.of(good, bad), List.of(bad, good))) {
-            assertRejected(AddCheckpointResponse.Reason.FORGED, ForkableLogFixture.request(0, List.of(), new SignedNote(note.text(), lines)));
+            assertRejected(
+                    AddCheckpointResponse.Reason.FORGED,
+                    ForkableLogFixture.request(0, List.of(), new SignedNote(note.text(), lines)));
         }
     }
 
@@ -139,8 +145,12 @@ class WitnessTest {
     @Test
     void oldSizeIsNotBeyondTheNewOne() {
         witness.addCheckpoint(log.request(0, 7));
-        assertRejected(AddCheckpointResponse.Reason.OLD_BEYOND_NEW, ForkableLogFixture.request(7, List.of(), log.checkpoint(5)));
-        assertRejected(AddCheckpointResponse.Reason.OLD_BEYOND_NEW, ForkableLogFixture.request(9, List.of(), log.checkpoint(8)));
+        assertRejected(
+                AddCheckpointResponse.Reason.OLD_BEYOND_NEW,
+                ForkableLogFixture.request(7, List.of(), log.checkpoint(5)));
+        assertRejected(
+                AddCheckpointResponse.Reason.OLD_BEYOND_NEW,
+                ForkableLogFixture.request(9, List.of(), log.checkpoint(8)));
     }
 
     @ParameterizedTest
@@ -184,8 +194,10 @@ class WitnessTest {
         assertRejected(AddCheckpointResponse.Reason.MALFORMED, latin);
         List<Hash> long63 = Collections.nCopies(63, new Hash(new byte[32]));
         List<Hash> long64 = Collections.nCopies(64, new Hash(new byte[32]));
-        assertRejected(AddCheckpointResponse.Reason.NOT_CONSISTENT, ForkableLogFixture.request(0, long63, log.checkpoint(3)));
-        assertRejected(AddCheckpointResponse.Reason.MALFORMED, ForkableLogFixture.request(0, long64, log.checkpoint(3)));
+        assertRejected(
+                AddCheckpointResponse.Reason.NOT_CONSISTENT, ForkableLogFixture.request(0, long63, log.checkpoint(3)));
+        assertRejected(
+                AddCheckpointResponse.Reason.MALFORMED, ForkableLogFixture.request(0, long64, log.checkpoint(3)));
         assertRejected(AddCheckpointResponse.Reason.MALFORMED, new byte[AddCheckpointRequest.MAX_BYTES + 1]);
     }
 
@@ -237,9 +249,13 @@ class WitnessTest {
 
     @Test
     void proofFromSizeZeroMustBeEmpty() {
-        assertRejected(AddCheckpointResponse.Reason.NOT_CONSISTENT, ForkableLogFixture.request(0, log.proof(3, 7), log.checkpoint(7)));
+        assertRejected(
+                AddCheckpointResponse.Reason.NOT_CONSISTENT,
+                ForkableLogFixture.request(0, log.proof(3, 7), log.checkpoint(7)));
         witness.addCheckpoint(log.request(0, 0));
-        assertRejected(AddCheckpointResponse.Reason.NOT_CONSISTENT, ForkableLogFixture.request(0, log.proof(3, 7), log.checkpoint(7)));
+        assertRejected(
+                AddCheckpointResponse.Reason.NOT_CONSISTENT,
+                ForkableLogFixture.request(0, log.proof(3, 7), log.checkpoint(7)));
     }
 
     @Test
@@ -260,10 +276,14 @@ class WitnessTest {
         longer.add(right.getFirst());
         wrong.add(longer);
         for (List<Hash> proof : wrong) {
-            assertRejected(AddCheckpointResponse.Reason.NOT_CONSISTENT, ForkableLogFixture.request(7, proof, log.checkpoint(20)));
+            assertRejected(
+                    AddCheckpointResponse.Reason.NOT_CONSISTENT,
+                    ForkableLogFixture.request(7, proof, log.checkpoint(20)));
         }
-        assertRejected(AddCheckpointResponse.Reason.NOT_CONSISTENT, ForkableLogFixture.request(7, right, log.checkpoint(7)));
-        assertThat(witness.addCheckpoint(ForkableLogFixture.request(7, right, log.checkpoint(20)))).isInstanceOf(AddCheckpointResponse.Cosigned.class);
+        assertRejected(
+                AddCheckpointResponse.Reason.NOT_CONSISTENT, ForkableLogFixture.request(7, right, log.checkpoint(7)));
+        assertThat(witness.addCheckpoint(ForkableLogFixture.request(7, right, log.checkpoint(20))))
+                .isInstanceOf(AddCheckpointResponse.Cosigned.class);
     }
 
     @Test
@@ -285,7 +305,8 @@ class WitnessTest {
         List<Path> evidence = witness.logs().iterator().next().splitViews();
         assertThat(evidence).hasSize(1);
         SignedNote first = SignedNote.parse(Files.readString(evidence.getFirst().resolve("cosigned")));
-        SignedNote second = SignedNote.parse(Files.readString(evidence.getFirst().resolve("other")));
+        SignedNote second =
+                SignedNote.parse(Files.readString(evidence.getFirst().resolve("other")));
         for (SignedNote note : List.of(first, second)) {
             assertThat(log.verifierKey().verify(note, note.signatures().getFirst()))
                     .isTrue();
@@ -299,7 +320,8 @@ class WitnessTest {
     @Test
     void splitViewEvidenceIsStoredWhateverTheOldSize() {
         witness.addCheckpoint(log.request(0, 7));
-        assertThat(witness.addCheckpoint(ForkableLogFixture.request(0, List.of(), log.fork().checkpoint(7))))
+        assertThat(witness.addCheckpoint(
+                        ForkableLogFixture.request(0, List.of(), log.fork().checkpoint(7))))
                 .isEqualTo(new AddCheckpointResponse.Conflict(7));
         assertThat(witness.logs().iterator().next().splitViews()).hasSize(1);
     }
@@ -308,7 +330,8 @@ class WitnessTest {
     void unsignedCheckpointIsNoEvidence() throws Exception {
         witness.addCheckpoint(log.request(0, 7));
         LogSigningKeys attacker = LogSigningKeys.open(temp.resolve("thief.p12"), ForkableLogFixture.ORIGIN);
-        SignedNote note = SignedNote.parse(attacker.sign(log.fork().head(7), NOW).note());
+        SignedNote note =
+                SignedNote.parse(attacker.sign(log.fork().head(7), NOW).note());
         assertRejected(AddCheckpointResponse.Reason.NOT_SIGNED, ForkableLogFixture.request(7, List.of(), note));
         assertThat(witness.logs().iterator().next().splitViews()).isEmpty();
     }
@@ -316,14 +339,16 @@ class WitnessTest {
     @Test
     void consistentCheckpointIsStillCosignedAfterASplitView() {
         witness.addCheckpoint(log.request(0, 7));
-        witness.addCheckpoint(ForkableLogFixture.request(7, List.of(), log.fork().checkpoint(7)));
+        witness.addCheckpoint(
+                ForkableLogFixture.request(7, List.of(), log.fork().checkpoint(7)));
         assertThat(witness.addCheckpoint(log.request(7, 9))).isInstanceOf(AddCheckpointResponse.Cosigned.class);
     }
 
     private void assertRejected(AddCheckpointResponse.Reason reason, byte[] request) {
         var before = witness.latestCheckpoint(ForkableLogFixture.ORIGIN).map(SignedNote::render);
         assertThat(witness.addCheckpoint(request)).isEqualTo(new AddCheckpointResponse.Rejected(reason));
-        assertThat(witness.latestCheckpoint(ForkableLogFixture.ORIGIN).map(SignedNote::render)).isEqualTo(before);
+        assertThat(witness.latestCheckpoint(ForkableLogFixture.ORIGIN).map(SignedNote::render))
+                .isEqualTo(before);
     }
 
     private static SignedNote.Signature cosignatureOf(AddCheckpointResponse response) {

@@ -96,8 +96,8 @@ final class AlertScorecard {
     /** Counts the episodes that expected an alert but got none, by kind. */
     Map<EpisodeKind, Long> missed() {
         return episodes.stream()
-                .filter(episode ->
-                        !episode.kind().rule.isEmpty() && detectionDelay(episode).isEmpty())
+                .filter(episode -> !episode.kind().rule.isEmpty()
+                        && detectionDelay(episode).isEmpty())
                 .collect(groupingBy(LabelledEpisode::kind, TreeMap::new, counting()));
     }
 
@@ -107,7 +107,9 @@ final class AlertScorecard {
                 .filter(alert -> !isCorrect(alert))
                 .collect(groupingBy(
                         alert -> alert.rule() + " for "
-                                + findEpisode(alert).map(it -> it.kind().label()).orElse("nothing of its own"),
+                                + findEpisode(alert)
+                                        .map(it -> it.kind().label())
+                                        .orElse("nothing of its own"),
                         TreeMap::new,
                         counting()));
     }
@@ -157,7 +159,9 @@ final class AlertScorecard {
     }
 
     private boolean isCorrect(RaisedAlert alert) {
-        return findEpisode(alert).filter(it -> it.kind().rule.equals(alert.rule())).isPresent();
+        return findEpisode(alert)
+                .filter(it -> it.kind().rule.equals(alert.rule()))
+                .isPresent();
     }
 
     private Optional<LabelledEpisode> findEpisode(RaisedAlert alert) {

@@ -47,16 +47,20 @@ public final class AlertsBench {
         List<CityEntity> city = SyntheticCity.entities(seed, devices);
         List<LabelledEpisode> episodes = LabelledEpisode.generate(city, days, random);
         LabelledReadingGenerator reports = new LabelledReadingGenerator(city, episodes, random);
-        AlertDryRun twin = new AlertDryRun(city, AlertsBench::evaluateShippedTable, LabelledReadingGenerator.ZONE, LabelledReadingGenerator.START);
+        AlertDryRun twin = new AlertDryRun(
+                city, AlertsBench::evaluateShippedTable, LabelledReadingGenerator.ZONE, LabelledReadingGenerator.START);
         AlertScorecard score = new AlertScorecard(episodes);
         ThreadMXBean time = ManagementFactory.getThreadMXBean();
         long readings = 0;
         long nanos = 0;
-        for (long second = 0; second < (long) days * LabelledEpisode.DAY; second += LabelledReadingGenerator.STEP_SECONDS) {
+        for (long second = 0;
+                second < (long) days * LabelledEpisode.DAY;
+                second += LabelledReadingGenerator.STEP_SECONDS) {
             LabelledReadingGenerator.Messages sent = reports.messagesAt(second);
             readings += sent.readings().size();
             long before = time.getCurrentThreadCpuTime();
-            List<AlertDryRun.Alert> active = twin.step(LabelledReadingGenerator.START.plusSeconds(second), sent.readings(), sent.faults());
+            List<AlertDryRun.Alert> active =
+                    twin.step(LabelledReadingGenerator.START.plusSeconds(second), sent.readings(), sent.faults());
             nanos += time.getCurrentThreadCpuTime() - before;
             score.record(second, active);
         }

@@ -76,7 +76,14 @@ enum EpisodeKind {
      * @param minMinutes the minimum duration
      * @param maxMinutes the maximum duration
      */
-    EpisodeKind(String rule, Target target, double perDay, double minMinutes, double maxMinutes, double minStrength, double maxStrength) {
+    EpisodeKind(
+            String rule,
+            Target target,
+            double perDay,
+            double minMinutes,
+            double maxMinutes,
+            double minStrength,
+            double maxStrength) {
         this.rule = rule;
         this.target = target;
         this.perDay = perDay;

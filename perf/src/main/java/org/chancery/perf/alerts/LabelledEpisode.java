@@ -25,7 +25,8 @@ record LabelledEpisode(EpisodeKind kind, String subject, long from, long until, 
             long wanted = all.size() + (long) Math.ceil(kind.perDay * days);
             for (int attempt = 0; all.size() < wanted && attempt < 10_000; attempt++) {
                 LabelledEpisode drawn = draw(kind, subjects.get(random.nextInt(subjects.size())), days, random);
-                if (drawn.until + MIN_GAP_SECONDS < (long) days * DAY && all.stream().noneMatch(drawn::isTooClose)) {
+                if (drawn.until + MIN_GAP_SECONDS < (long) days * DAY
+                        && all.stream().noneMatch(drawn::isTooClose)) {
                     all.add(drawn);
                 }
             }
@@ -46,7 +47,9 @@ record LabelledEpisode(EpisodeKind kind, String subject, long from, long until, 
     }
 
     private boolean isTooClose(LabelledEpisode other) {
-        return subject.equals(other.subject) && from < other.until + MIN_GAP_SECONDS && other.from < until + MIN_GAP_SECONDS;
+        return subject.equals(other.subject)
+                && from < other.until + MIN_GAP_SECONDS
+                && other.from < until + MIN_GAP_SECONDS;
     }
 
     boolean covers(long second) {

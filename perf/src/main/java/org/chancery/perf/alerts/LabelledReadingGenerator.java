@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestFault;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
 
 /**
  * Generates device reports for a set of episodes, with daily curves, noise and 1 % message loss. Replays and clock skew
@@ -37,8 +37,9 @@ final class LabelledReadingGenerator {
     private final Map<String, Double> meterTotals = new HashMap<>();
 
     LabelledReadingGenerator(List<CityEntity> city, List<LabelledEpisode> episodes, Random random) {
-        this.devices =
-                city.stream().filter(it -> it.value(CityVocabulary.PERIOD).isPresent()).toList();
+        this.devices = city.stream()
+                .filter(it -> it.value(CityVocabulary.PERIOD).isPresent())
+                .toList();
         this.episodes = episodes;
         this.random = random;
     }
@@ -95,7 +96,8 @@ final class LabelledReadingGenerator {
         level += strength(detector.id(), EpisodeKind.DETECTOR_SPOOFED, EpisodeKind.DETECTOR_NUDGED);
         level = Math.clamp(level, 0, 100);
         return Map.of(
-                CityVocabulary.OCCUPANCY, round(level + strength(detector.id(), EpisodeKind.GARBAGE, EpisodeKind.GLITCH), 10),
+                CityVocabulary.OCCUPANCY,
+                        round(level + strength(detector.id(), EpisodeKind.GARBAGE, EpisodeKind.GLITCH), 10),
                 CityVocabulary.QUEUE, round(Math.max(0, level - 10) / 2.5, 1),
                 CityVocabulary.SPEED, round(Math.max(2, 50 - 0.6 * level), 10));
     }
@@ -115,8 +117,11 @@ final class LabelledReadingGenerator {
     }
 
     private Map<String, Object> lamp(String id, long second) {
-        boolean lit = hour(second) >= 18.5 || hour(second) < 6 || isActive(id, EpisodeKind.LAMP_STAYS_ON, EpisodeKind.LAMP_IS_TESTED);
-        boolean dark = random.nextDouble() < strength(id, EpisodeKind.LAMP_FAILS, EpisodeKind.LAMP_FLICKERS, EpisodeKind.LAMP_TRIPS);
+        boolean lit = hour(second) >= 18.5
+                || hour(second) < 6
+                || isActive(id, EpisodeKind.LAMP_STAYS_ON, EpisodeKind.LAMP_IS_TESTED);
+        boolean dark = random.nextDouble()
+                < strength(id, EpisodeKind.LAMP_FAILS, EpisodeKind.LAMP_FLICKERS, EpisodeKind.LAMP_TRIPS);
         double power = lit && !dark ? 0.12 + noise(0.004) : Math.abs(noise(0.001));
         return Map.of(CityVocabulary.SWITCH, "auto", CityVocabulary.POWER, round(power, 1_000));
     }
@@ -127,7 +132,8 @@ final class LabelledReadingGenerator {
         double back = strength(id, EpisodeKind.METER_TURNED_BACK, EpisodeKind.METER_CREEPS_BACK);
         double count = isActive(id, EpisodeKind.METER_EXCHANGED)
                 ? 500
-                : meterTotals.getOrDefault(id, 9_000.0) + (back > 0 ? -back : power) * period(meter) / LabelledEpisode.HOUR;
+                : meterTotals.getOrDefault(id, 9_000.0)
+                        + (back > 0 ? -back : power) * period(meter) / LabelledEpisode.HOUR;
         meterTotals.put(id, count);
         return Map.of(CityVocabulary.POWER, round(power, 1_000), CityVocabulary.ENERGY, round(count, 1_000));
     }
@@ -135,7 +141,9 @@ final class LabelledReadingGenerator {
     /** Returns the level in a corridor or district, including any active episode. */
     private double areaLevel(List<String> area, double baseline, long second, double ramp) {
         LabelledEpisode episode = area.isEmpty() ? null : activeEpisodes.get(area.getFirst());
-        return episode == null ? baseline : baseline + (episode.strength() - baseline) * episode.intensity(second, ramp);
+        return episode == null
+                ? baseline
+                : baseline + (episode.strength() - baseline) * episode.intensity(second, ramp);
     }
 
     private boolean isActive(String id, EpisodeKind... kinds) {
@@ -152,7 +160,8 @@ final class LabelledReadingGenerator {
     }
 
     private static int period(CityEntity device) {
-        return Math.max(STEP_SECONDS, ((Number) device.value(CityVocabulary.PERIOD).orElseThrow()).intValue());
+        return Math.max(
+                STEP_SECONDS, ((Number) device.value(CityVocabulary.PERIOD).orElseThrow()).intValue());
     }
 
     private static double hour(long second) {

@@ -20,10 +20,10 @@ import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
 import org.chancery.twin.CityVocabulary;
-import org.chancery.twin.TwinNode;
 import org.chancery.twin.DeviceUplink;
+import org.chancery.twin.TwinEvent;
+import org.chancery.twin.TwinNode;
 
 /**
  * Jams corridors one after another and measures alert latency. Each corridor's detector reports congestion twice. The
@@ -47,8 +47,8 @@ final class AlertLatencyProbe implements AutoCloseable {
         List<TwinEvent> events = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             CityEntity road = roads.get(i * roads.size() / count);
-            CityEntity corridor =
-                    CityEntity.of(CityVocabulary.CORRIDOR, "bench-" + i).withLocation(road.location().orElseThrow());
+            CityEntity corridor = CityEntity.of(CityVocabulary.CORRIDOR, "bench-" + i)
+                    .withLocation(road.location().orElseThrow());
             detectors.add(CityEntity.of(CityVocabulary.DETECTOR, "bench-" + i)
                     .withLocation(road.location().orElseThrow().getCentroid())
                     .withProperty(CityVocabulary.ENTRY, true)

@@ -17,19 +17,19 @@ import org.chancery.engine.AlertService.Alert;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.CityCaseService.Effect;
 import org.chancery.ledger.ConformanceFinding;
-import org.chancery.perf.MachineInfo;
 import org.chancery.perf.BenchArguments;
+import org.chancery.perf.MachineInfo;
 import org.chancery.perf.faults.ChildJvms;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TrafficForecastService;
-import org.chancery.twin.FaultInjection;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
+import org.chancery.twin.FaultInjection;
 import org.chancery.twin.SimulatedCity;
 import org.chancery.twin.SimulatedCity.Setup;
 import org.chancery.twin.SimulatedCity.Trip;
 import org.chancery.twin.SimulatedCity.TripType;
 import org.chancery.twin.SyntheticCity;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TrafficForecastService;
 
 /**
  * {@code bench city [SEEDS [FIRST]]}: measures the closed control loop on SUMO. Each seed runs three times: congested
@@ -67,9 +67,12 @@ public final class CityBench {
             ChildJvms.deleteRecursively(bench.directory);
         }
         Path chartFile = Files.createDirectories(Path.of("target")).resolve("city.svg");
+        System.out.println("The plot is "
+                + Files.writeString(chartFile, bench.chart.toSvg()).toAbsolutePath());
         System.out.println(
-                "The plot is " + Files.writeString(chartFile, bench.chart.toSvg()).toAbsolutePath());
-        System.out.println(bench.missedTargets.isEmpty() ? "Every aim is met." : "Missed: " + String.join("; ", bench.missedTargets));
+                bench.missedTargets.isEmpty()
+                        ? "Every aim is met."
+                        : "Missed: " + String.join("; ", bench.missedTargets));
         System.exit(bench.missedTargets.isEmpty() ? 0 : 1);
     }
 
@@ -80,7 +83,10 @@ public final class CityBench {
             List<Trip> with = measuredTrips(scenario.city());
             chart.add(without, with);
             System.out.printf("Seed %d, congested%n", seed);
-            checkTarget(reportChange("along the corridor", TripType.CORRIDOR, without, with) <= -MIN_GAIN, seed, "corridor");
+            checkTarget(
+                    reportChange("along the corridor", TripType.CORRIDOR, without, with) <= -MIN_GAIN,
+                    seed,
+                    "corridor");
             checkTarget(reportChange("across it", TripType.CROSS, without, with) <= MAX_HARM, seed, "cross traffic");
             reportChange("by bus", TripType.BUS, without, with);
             Optional<Alert> jam = scenario.jams()
@@ -111,7 +117,9 @@ public final class CityBench {
     }
 
     private static List<Trip> measuredTrips(SimulatedCity city) {
-        return city.trips().stream().filter(trip -> !trip.departure().isNegative()).toList();
+        return city.trips().stream()
+                .filter(trip -> !trip.departure().isNegative())
+                .toList();
     }
 
     private static double reportChange(String name, TripType type, List<Trip> without, List<Trip> with) {
@@ -159,7 +167,8 @@ public final class CityBench {
                 effect.map(published ->
                                 "closed after %d min, publishing %.0f s before and %.0f s after (forecast without action: %.0f s) in record %d"
                                         .formatted(
-                                                scenario.elapsedAt(published.at()).toMinutes(),
+                                                scenario.elapsedAt(published.at())
+                                                        .toMinutes(),
                                                 published.before(),
                                                 published.after(),
                                                 published.baseline().orElse(Double.NaN),
@@ -179,18 +188,20 @@ public final class CityBench {
 
     /** Runs with four faulty devices: one fakes a jam, one is stuck, one backdates its reports, and one is replayed. */
     private void runWithFaultyDevices(long seed) throws Exception {
-        List<String> entries = devices(seed, it -> it.value(CityVocabulary.ENTRY).equals(Optional.of(true)));
+        List<String> entries =
+                devices(seed, it -> it.value(CityVocabulary.ENTRY).equals(Optional.of(true)));
         try (ClosedLoopRun scenario = new ClosedLoopRun(setup(seed, false), newRunDirectory())) {
             scenario.run(Duration.ofMinutes(5), () -> false);
-            scenario.city().inject(new FaultInjection.Spoofed(entries.getFirst(), Map.of(CityVocabulary.OCCUPANCY, 80.0)));
+            scenario.city()
+                    .inject(new FaultInjection.Spoofed(entries.getFirst(), Map.of(CityVocabulary.OCCUPANCY, 80.0)));
             scenario.city().inject(new FaultInjection.Stuck(entries.getLast()));
             List<String> stations = devices(seed, it -> it.type().equals(CityVocabulary.AIR_STATION));
             scenario.city().inject(new FaultInjection.ClockShifted(stations.getFirst(), Duration.ofHours(-2)));
             scenario.city().inject(new FaultInjection.Replayed(stations.getLast()));
             scenario.run(Duration.ofMinutes(30), () -> false);
-            long actions =
-                    Stream.concat(scenario.openCases("ctt"), scenario.openCases("cte")).count()
-                            + scenario.jams().count();
+            long actions = Stream.concat(scenario.openCases("ctt"), scenario.openCases("cte"))
+                            .count()
+                    + scenario.jams().count();
             System.out.printf(
                     "Seed %d, calm, four devices lie: alerts %s; %d about traffic or air%n",
                     seed, raisedRules(scenario), actions);
@@ -207,16 +218,19 @@ public final class CityBench {
                 .getFirst();
         try (ClosedLoopRun scenario = new ClosedLoopRun(setup(seed, true), newRunDirectory())) {
             scenario.city().inject(new FaultInjection.Rejecting(signal));
-            BooleanSupplier handedOver =
-                    () -> scenario.openCases("ctt").anyMatch(open -> open.tokens().contains("mend"));
+            BooleanSupplier handedOver = () ->
+                    scenario.openCases("ctt").anyMatch(open -> open.tokens().contains("mend"));
             scenario.run(HOUR, handedOver);
-            Optional<DeviceCommand> command =
-                    Optional.ofNullable(scenario.readModel().now().desired(signal).get(CityVocabulary.PROGRAMME));
+            Optional<DeviceCommand> command = Optional.ofNullable(
+                    scenario.readModel().now().desired(signal).get(CityVocabulary.PROGRAMME));
             System.out.printf(
                     "Seed %d, congested, a signal refuses: %s; the case stands at %s; %d inspection opened%n",
                     seed,
-                    command.map(last -> last.stage() + " (" + last.reason() + ")").orElse("no order"),
-                    scenario.openCases("ctt").flatMap(open -> open.tokens().stream()).toList(),
+                    command.map(last -> last.stage() + " (" + last.reason() + ")")
+                            .orElse("no order"),
+                    scenario.openCases("ctt")
+                            .flatMap(open -> open.tokens().stream())
+                            .toList(),
                     scenario.openCases("iot")
                             .filter(open -> open.subject().equals(signal))
                             .count());

@@ -25,11 +25,11 @@ import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.processes.city.CityServiceBundles;
 import org.chancery.rules.LegalClock;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.SimulatedCity;
 import org.chancery.twin.SimulatedCity.Setup;
 import org.chancery.twin.TwinConfig;
 import org.chancery.twin.TwinNode;
+import org.chancery.twin.TwinReadModel;
 
 /**
  * A simulated city controlled only by the rules and cases of a full node: three voters, engine, twin, and MQTT over
@@ -83,8 +83,9 @@ final class ClosedLoopRun implements AutoCloseable {
             long real = System.nanoTime();
             boolean realTime = isCaseActive();
             city().steps(realTime ? 1 : STEPS_PER_BATCH, clock::tick);
-            Duration wallTime =
-                    realTime ? Duration.ofSeconds(1) : Duration.ofSeconds(STEPS_PER_BATCH).dividedBy(SPEED_UP);
+            Duration wallTime = realTime
+                    ? Duration.ofSeconds(1)
+                    : Duration.ofSeconds(STEPS_PER_BATCH).dividedBy(SPEED_UP);
             Thread.sleep(wallTime.minusNanos(System.nanoTime() - real));
             if (changed.getAndSet(false)) {
                 refresh();
@@ -98,10 +99,7 @@ final class ClosedLoopRun implements AutoCloseable {
     }
 
     private void refresh() {
-        engine.city()
-                .alerts()
-                .listActive(AUDITOR, Optional.empty())
-                .forEach(alert -> alerts.put(alert.id(), alert));
+        engine.city().alerts().listActive(AUDITOR, Optional.empty()).forEach(alert -> alerts.put(alert.id(), alert));
         cases = engine.city().cityCases().cases(AUDITOR, Optional.empty());
     }
 

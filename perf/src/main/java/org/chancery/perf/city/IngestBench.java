@@ -13,16 +13,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
-import org.chancery.perf.LatencyHistogram;
-import org.chancery.perf.MachineInfo;
 import org.chancery.perf.BenchArguments;
 import org.chancery.perf.EmbeddedApplication;
+import org.chancery.perf.LatencyHistogram;
+import org.chancery.perf.MachineInfo;
 import org.chancery.perf.faults.ChildJvms;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestService;
 import org.chancery.twin.SyntheticCity;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinNode;
 
 /**
@@ -56,7 +56,8 @@ public final class IngestBench {
         List<CityEntity> city = SyntheticCity.entities(1, 10_240); // traffic and air devices stay silent
         twin.journal().append(city.stream().map(TwinEvent.EntityUpserted::new).toList());
         devices = city.stream()
-                .filter(it -> it.type().equals(CityVocabulary.METER) || it.type().equals(CityVocabulary.LAMP))
+                .filter(it ->
+                        it.type().equals(CityVocabulary.METER) || it.type().equals(CityVocabulary.LAMP))
                 .limit(10_000)
                 .toList();
     }
@@ -70,7 +71,8 @@ public final class IngestBench {
         try (EmbeddedApplication application =
                 EmbeddedApplication.start(directory.resolve("data"), "--chancery.city.enabled=true")) {
             IngestBench bench = new IngestBench(directory, application.bean(TwinNode.class));
-            try (IngestLoadGenerator load = new IngestLoadGenerator(bench.twin.ingest(), ADMINISTRATOR, bench.devices)) {
+            try (IngestLoadGenerator load =
+                    new IngestLoadGenerator(bench.twin.ingest(), ADMINISTRATOR, bench.devices)) {
                 bench.measureSteadyLoad(application, load, rate, Duration.ofSeconds(sizes.get(1)));
                 bench.findSaturation(load, rate);
                 bench.verifyCounts(load);
@@ -79,12 +81,15 @@ public final class IngestBench {
         } finally {
             ChildJvms.deleteRecursively(directory);
         }
-        System.out.println(missedTargets.isEmpty() ? "Every aim is met." : "Missed: " + String.join("; ", missedTargets));
+        System.out.println(
+                missedTargets.isEmpty() ? "Every aim is met." : "Missed: " + String.join("; ", missedTargets));
         System.exit(missedTargets.isEmpty() ? 0 : 1);
     }
 
-    private void measureSteadyLoad(EmbeddedApplication application, IngestLoadGenerator load, int rate, Duration duration) throws Exception {
-        try (AlertLatencyProbe breaches = new AlertLatencyProbe(twin, application.bean(Engine.class), ADMINISTRATOR, BREACHES);
+    private void measureSteadyLoad(
+            EmbeddedApplication application, IngestLoadGenerator load, int rate, Duration duration) throws Exception {
+        try (AlertLatencyProbe breaches =
+                        new AlertLatencyProbe(twin, application.bean(Engine.class), ADMINISTRATOR, BREACHES);
                 MapBrowserProbe operator = new MapBrowserProbe(application.baseUrl(), directory.resolve("chromium"))) {
             System.out.printf(
                     "%d devices; %d s to warm up, then %d s%n",
@@ -121,7 +126,8 @@ public final class IngestBench {
         } while (runStage(load, offered, STAGE).perSecond() >= MIN_THROUGHPUT_RATIO * offered);
     }
 
-    private IngestLoadGenerator.Result runStage(IngestLoadGenerator load, int rate, Duration duration) throws Exception {
+    private IngestLoadGenerator.Result runStage(IngestLoadGenerator load, int rate, Duration duration)
+            throws Exception {
         IngestLoadGenerator.Result stage = load.send(rate, duration);
         sent += stage.readings();
         System.out.printf(

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.IngestService;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceUplink;
+import org.chancery.twin.IngestService;
 
 /**
  * Sends lamp and meter readings through four gateways, each publishing ten times a second, with one value per
@@ -48,9 +48,11 @@ final class IngestLoadGenerator implements AutoCloseable {
 
     IngestLoadGenerator(IngestService ingest, Actor administrator, List<CityEntity> devices) {
         for (int i = 0; i < GATEWAYS; i++) {
-            List<CityEntity> assigned = devices.subList(i * devices.size() / GATEWAYS, (i + 1) * devices.size() / GATEWAYS);
+            List<CityEntity> assigned =
+                    devices.subList(i * devices.size() / GATEWAYS, (i + 1) * devices.size() / GATEWAYS);
             List<String> ids = assigned.stream().map(CityEntity::id).toList();
-            gateways.add(new Gateway(ingest.connectGateway(administrator, "load-" + i, ids, Clock.systemUTC()), assigned));
+            gateways.add(
+                    new Gateway(ingest.connectGateway(administrator, "load-" + i, ids, Clock.systemUTC()), assigned));
         }
     }
 
@@ -63,8 +65,8 @@ final class IngestLoadGenerator implements AutoCloseable {
         try (ExecutorService threads = Executors.newFixedThreadPool(GATEWAYS)) {
             List<Callable<Long>> all = gateways.stream()
                     .<Callable<Long>>map(gateway -> () -> {
-                        long sent =
-                                gateway.send(perSecond / GATEWAYS / 10, start, start + duration.toNanos(), ackLatencies);
+                        long sent = gateway.send(
+                                perSecond / GATEWAYS / 10, start, start + duration.toNanos(), ackLatencies);
                         cpuNanos.addAndGet(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
                         return sent;
                     })
@@ -102,8 +104,9 @@ final class IngestLoadGenerator implements AutoCloseable {
                 Thread.sleep(Duration.ofNanos(due - System.nanoTime()));
                 long dueIntervals = Math.clamp(
                         (System.nanoTime() - due) / INTERVAL_NANOS + 1, 1, Math.max(1, devices.size() / perInterval));
-                uplink.report(
-                        Stream.generate(this::nextReport).limit(dueIntervals * perInterval).toList());
+                uplink.report(Stream.generate(this::nextReport)
+                        .limit(dueIntervals * perInterval)
+                        .toList());
                 ackLatencies.record(System.nanoTime() - due);
                 intervals += dueIntervals;
             }

@@ -95,7 +95,9 @@ final class MapBrowserProbe implements WebSocket.Listener, AutoCloseable {
     }
 
     private void await(String condition) throws IOException, InterruptedException {
-        for (long deadline = System.nanoTime() + TIMEOUT.toNanos(); !evaluate(condition).asBoolean(); Thread.sleep(500)) {
+        for (long deadline = System.nanoTime() + TIMEOUT.toNanos();
+                !evaluate(condition).asBoolean();
+                Thread.sleep(500)) {
             if (System.nanoTime() > deadline) {
                 throw new IOException(
                         "The page shows: " + evaluate("document.body.innerText").asText());

@@ -32,7 +32,8 @@ final class TripTimeChart {
 
     String toSvg() {
         double highest = runs.stream()
-                .flatMap(run -> Stream.of(TripType.CORRIDOR, TripType.CROSS).flatMap(type -> meanMinutes(run, type).values().stream()))
+                .flatMap(run -> Stream.of(TripType.CORRIDOR, TripType.CROSS)
+                        .flatMap(type -> meanMinutes(run, type).values().stream()))
                 .reduce(1.0, Math::max);
         int top = (int) Math.ceil(highest / 4) * 4;
         return """

@@ -26,7 +26,8 @@ public record ApplicationNodeLauncher(Path jar, MultiProcessCluster cluster) {
 
     /** Returns a launcher; empty if no application jar is configured. */
     static Optional<ApplicationNodeLauncher> of(MultiProcessCluster cluster) {
-        return Optional.ofNullable(System.getProperty(JAR_PROPERTY)).map(jar -> new ApplicationNodeLauncher(Path.of(jar), cluster));
+        return Optional.ofNullable(System.getProperty(JAR_PROPERTY))
+                .map(jar -> new ApplicationNodeLauncher(Path.of(jar), cluster));
     }
 
     /** Calls {@link #start} without a class data archive, as after a build. */
@@ -41,7 +42,8 @@ public record ApplicationNodeLauncher(Path jar, MultiProcessCluster cluster) {
 
     /** @return the seconds until the readiness probe succeeds, which requires the node to have caught up */
     double start(int node) throws IOException, InterruptedException {
-        Path data = Files.setPosixFilePermissions(cluster.dataDirectory(node), PosixFilePermissions.fromString("rwx------"));
+        Path data = Files.setPosixFilePermissions(
+                cluster.dataDirectory(node), PosixFilePermissions.fromString("rwx------"));
         int port = MultiProcessCluster.freePort();
         long start = System.nanoTime();
         cluster.start(

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.perf.faults.ChildJvms;
+import org.chancery.perf.faults.MultiProcessCluster;
 import org.chancery.perf.faults.NodeResponse;
 import org.chancery.perf.faults.UnixSocketRpc;
-import org.chancery.perf.faults.MultiProcessCluster;
-import org.chancery.perf.faults.ChildJvms;
 import org.chancery.perf.gate.EngineVariant;
 
 /** Starts the systems under test, each in its own processes, with a shared clock. */
@@ -59,7 +59,8 @@ final class BenchSystemLauncher {
         Path data = Files.createDirectories(directory.resolve("operaton-" + replicas));
         Path socket = directory.resolve("operaton-" + replicas + ".line");
         Path output = directory.resolve("operaton-" + replicas + ".out");
-        Process engine = new ProcessBuilder(command(List.of(data.toString(), socket.toString(), server.url("postgres"))))
+        Process engine = new ProcessBuilder(
+                        command(List.of(data.toString(), socket.toString(), server.url("postgres"))))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
@@ -85,7 +86,9 @@ final class BenchSystemLauncher {
 
     private static boolean isResponding(Path socket) {
         try {
-            return NodeResponse.parse(UnixSocketRpc.call(socket, "lag", BenchTarget.TIMEOUT)).kind() == NodeResponse.Kind.TOLD;
+            return NodeResponse.parse(UnixSocketRpc.call(socket, "lag", BenchTarget.TIMEOUT))
+                            .kind()
+                    == NodeResponse.Kind.TOLD;
         } catch (IOException notYet) {
             return false;
         }

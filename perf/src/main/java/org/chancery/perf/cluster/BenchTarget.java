@@ -20,7 +20,8 @@ record BenchTarget(String name, List<Path> sockets, List<Long> pids) {
 
     /** @throws IOException if the node rejects the request or does not respond */
     String send(int client, String request) throws IOException {
-        NodeResponse response = NodeResponse.parse(UnixSocketRpc.call(sockets.get(client % sockets.size()), request, TIMEOUT));
+        NodeResponse response =
+                NodeResponse.parse(UnixSocketRpc.call(sockets.get(client % sockets.size()), request, TIMEOUT));
         if (response.kind() != NodeResponse.Kind.TOLD) {
             throw new IOException(name + " refused '" + request + "': " + response.text());
         }

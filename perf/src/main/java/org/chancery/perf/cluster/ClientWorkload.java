@@ -43,7 +43,8 @@ final class ClientWorkload {
     }
 
     /** Runs the clients against a system for the given time, then lets them finish their current cases. */
-    ThroughputStats.Block run(BenchTarget system, int seconds, ThroughputStats stats) throws IOException, InterruptedException {
+    ThroughputStats.Block run(BenchTarget system, int seconds, ThroughputStats stats)
+            throws IOException, InterruptedException {
         double before = system.cpuSeconds();
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         List<Client> all = new ArrayList<>();
@@ -89,7 +90,9 @@ final class ClientWorkload {
         Void run() throws IOException {
             do { // at least one case, even if the machine stalled for the whole of a short block
                 long serial = nextSerial();
-                String caseNumber = send(ClientAction.FILE, serial + " " + assignments.get(number).division());
+                String caseNumber = send(
+                        ClientAction.FILE,
+                        serial + " " + assignments.get(number).division());
                 for (int step = 0; step < RegistrationWorkload.TASKS; step++) {
                     String task = send(ClientAction.FIND, step + " " + caseNumber);
                     send(ClientAction.CLAIM, step + " " + task);

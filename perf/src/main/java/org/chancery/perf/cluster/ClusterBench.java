@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.chancery.perf.MachineInfo;
 import org.chancery.perf.BenchArguments;
+import org.chancery.perf.MachineInfo;
 import org.chancery.perf.SampleSummary;
 import org.chancery.perf.faults.ChildJvms;
 import org.chancery.testkit.Tool;
@@ -48,15 +48,16 @@ public final class ClusterBench {
 
     /** Runs the benchmark. Exits with status 2 if this machine lacks a prerequisite. */
     public static void run(String[] arguments) throws Exception {
-        List<Integer> size = BenchArguments.parse("cluster [CLIENTS [SECONDS of a block [ROUNDS]]]", arguments, 8, 15, 5);
+        List<Integer> size =
+                BenchArguments.parse("cluster [CLIENTS [SECONDS of a block [ROUNDS]]]", arguments, 8, 15, 5);
         if (!Tool.POSTGRESQL.isAvailable()) {
             System.err.println(
                     "bench cluster compares with PostgreSQL, whose server is not on this machine. Nothing was"
                             + " started; install your distribution's 'postgresql', version 15 or newer, and call it again.");
             System.exit(2);
         }
-        ClusterBench bench =
-                new ClusterBench(size.get(0), size.get(1), size.get(2), JitWarmUp.DEFAULT_MAX_DURATION, List.of(), System.out);
+        ClusterBench bench = new ClusterBench(
+                size.get(0), size.get(1), size.get(2), JitWarmUp.DEFAULT_MAX_DURATION, List.of(), System.out);
         BenchResources.runWith(resources -> bench.compare(resources).print(System.out));
     }
 
@@ -71,7 +72,8 @@ public final class ClusterBench {
                 launcher.startOperaton("Operaton on PostgreSQL", 0),
                 launcher.startOperaton("Operaton on PostgreSQL with " + REPLICAS + " replicas", REPLICAS));
         out.printf("%d clients, %d rounds of blocks of %d s in turn%n", clients, rounds, seconds);
-        List<ThroughputStats> stats = Stream.generate(ThroughputStats::new).limit(systems.size()).toList();
+        List<ThroughputStats> stats =
+                Stream.generate(ThroughputStats::new).limit(systems.size()).toList();
         ClientWorkload workload = new ClientWorkload(clients);
         JitWarmUp warmUp = new JitWarmUp(seconds, maxWarmUp, out);
         long executed = warmUp.run(systems.getFirst(), workload);
@@ -97,7 +99,8 @@ public final class ClusterBench {
     }
 
     /** @return transitions per second */
-    private static SampleSummary measureReplay(BenchTarget cluster, long executed) throws IOException, InterruptedException {
+    private static SampleSummary measureReplay(BenchTarget cluster, long executed)
+            throws IOException, InterruptedException {
         double[] rates = new double[REPLAYS];
         for (int i = 0; i < REPLAYS; i++) {
             rates[i] = executed / replaySeconds(cluster);

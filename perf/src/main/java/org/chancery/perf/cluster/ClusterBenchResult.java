@@ -66,7 +66,8 @@ record ClusterBenchResult(List<BenchTarget> systems, List<ThroughputStats> stats
                 replayRate,
                 replayToExecutionRatio(),
                 REPLAY_TARGET);
-        out.printf(Locale.ROOT, "replay ÷ execution by %s: %.1f%n", systems.get(1).name(), replayToOperatonRatio());
+        out.printf(
+                Locale.ROOT, "replay ÷ execution by %s: %.1f%n", systems.get(1).name(), replayToOperatonRatio());
     }
 
     static String formatPercentiles(LatencyHistogram latencies) {

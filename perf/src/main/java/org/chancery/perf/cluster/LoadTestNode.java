@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.function.Function;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.fixtures.PostgresServer;
-import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.perf.faults.NodeResponse;
-import org.chancery.perf.faults.CrashTestNode;
-import org.chancery.perf.faults.UnixSocketRpc;
 import org.chancery.perf.faults.BenchNodeServer;
+import org.chancery.perf.faults.CrashTestNode;
 import org.chancery.perf.faults.MultiProcessCluster;
-import org.chancery.perf.gate.RegistrationWorkload;
+import org.chancery.perf.faults.NodeResponse;
+import org.chancery.perf.faults.UnixSocketRpc;
 import org.chancery.perf.gate.EngineVariant;
+import org.chancery.perf.gate.RegistrationWorkload;
 
 /**
  * An engine process under load: a cluster node or standalone Operaton. Clients send space-separated requests over a
@@ -48,15 +48,17 @@ public record LoadTestNode(RegistrationWorkload load, Function<String[], String>
     }
 
     private static void serve(Path directory, Path socket) throws IOException {
-        EngineConfig config = EngineVariant.config(CrashTestNode.database(directory)).withDataDirectory(directory.resolve("engine"));
+        EngineConfig config =
+                EngineVariant.config(CrashTestNode.database(directory)).withDataDirectory(directory.resolve("engine"));
         BenchNodeServer node = new BenchNodeServer(
                 new LedgerNodeConfig(MultiProcessCluster.ORIGIN, directory, List.of(), APPEND_TIMEOUT, 0),
                 SyntheticDivisions.extendConfig(Integer.getInteger(SyntheticDivisions.COUNT_PROPERTY, 1), config));
         Engine engine = node.engine();
         ReplayTimer replay = new ReplayTimer(engine, directory.resolve("replayed"));
-        LoadTestNode loaded =
-                new LoadTestNode(new RegistrationWorkload(engine.cases(), engine.tasks()), request -> switch (request[0]) {
-                    case "replay" -> replay.measureSeconds().map(Object::toString).orElse(ReplayTimer.NO_STANDBY);
+        LoadTestNode loaded = new LoadTestNode(
+                new RegistrationWorkload(engine.cases(), engine.tasks()), request -> switch (request[0]) {
+                    case "replay" ->
+                        replay.measureSeconds().map(Object::toString).orElse(ReplayTimer.NO_STANDBY);
                     case "tamper" -> tamper(config.database(), parseInt(request[1]));
                     default -> node.handleNodeRequest(request);
                 });
@@ -80,8 +82,10 @@ public record LoadTestNode(RegistrationWorkload load, Function<String[], String>
      */
     private static LoadTestNode standalone(Path directory, String jdbcUrl) throws Exception {
         EngineConfig.Database database = new EngineConfig.Database.Postgres(jdbcUrl, PostgresServer.USER, "");
-        try (LedgerNode unused = LedgerNode.start(new LedgerNodeConfig("bench.chancery/unused", directory, List.of(0), APPEND_TIMEOUT, 0))) {
-            EngineVariant engine = EngineVariant.ungated("operaton", database, unused.ledger(), new InMemorySubjectKeyStore());
+        try (LedgerNode unused = LedgerNode.start(
+                new LedgerNodeConfig("bench.chancery/unused", directory, List.of(0), APPEND_TIMEOUT, 0))) {
+            EngineVariant engine =
+                    EngineVariant.ungated("operaton", database, unused.ledger(), new InMemorySubjectKeyStore());
             return new LoadTestNode(new RegistrationWorkload(engine.cases(), engine.tasks()), lag -> "0");
         }
     }

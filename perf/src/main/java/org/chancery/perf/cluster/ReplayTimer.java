@@ -5,13 +5,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.recovery.GenesisInitializer;
-import org.chancery.engine.recovery.RecoveryCoordinator;
 import org.chancery.engine.recovery.NodeDatabase;
+import org.chancery.engine.recovery.RecoveryCoordinator;
 import org.chancery.engine.recovery.SchemaInstaller;
 import org.chancery.perf.faults.ChildJvms;
 

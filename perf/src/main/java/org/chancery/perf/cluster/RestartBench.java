@@ -20,13 +20,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.fixtures.PostgresServer;
-import org.chancery.perf.MachineInfo;
 import org.chancery.perf.BenchArguments;
+import org.chancery.perf.MachineInfo;
 import org.chancery.perf.SampleSummary;
-import org.chancery.perf.faults.FaultTestNode;
-import org.chancery.perf.faults.FailoverBench;
-import org.chancery.perf.faults.MultiProcessCluster;
 import org.chancery.perf.faults.ChildJvms;
+import org.chancery.perf.faults.FailoverBench;
+import org.chancery.perf.faults.FaultTestNode;
+import org.chancery.perf.faults.MultiProcessCluster;
 import org.chancery.perf.gate.EngineVariant;
 
 /**
@@ -41,7 +41,8 @@ import org.chancery.perf.gate.EngineVariant;
 public final class RestartBench {
 
     private static final String USAGE = "restart [p01|small [CASES [ROUNDS [DIR [postgresql]]]]]";
-    private static final Map<String, Class<?>> PROGRAMS = Map.of("p01", LoadTestNode.class, "small", FaultTestNode.class);
+    private static final Map<String, Class<?>> PROGRAMS =
+            Map.of("p01", LoadTestNode.class, "small", FaultTestNode.class);
     private static final int CLIENTS = 8;
     private static final int LOAD_SECONDS = 15;
     private static final long SCAN_PERIOD_SECONDS = 30;
@@ -66,16 +67,21 @@ public final class RestartBench {
             System.err.println("Nothing was started. Call it so: bench " + USAGE);
             System.exit(2);
         }
-        List<Integer> size =
-                BenchArguments.parse(USAGE, Stream.of(arguments).skip(1).limit(2).toArray(String[]::new), 10_000, 3);
+        List<Integer> size = BenchArguments.parse(
+                USAGE, Stream.of(arguments).skip(1).limit(2).toArray(String[]::new), 10_000, 3);
         Path root = arguments.length > 3 ? Path.of(arguments[3]) : Files.createTempDirectory("restart");
         Path directory = Files.createDirectories(root.toAbsolutePath().resolve(model));
         System.out.println(MachineInfo.describe(directory));
         List<String> jvmOptions = new ArrayList<>(ChildJvms.classArchiveOptions(directory.resolve("nodes.jsa")));
-        jvmOptions.addAll(List.of("-Xmx1g", "-D" + EngineVariant.JOBS_PROPERTY + "=true", "-D" + EngineVariant.START_TIME_PROPERTY + "=" + firstRunStart(directory)));
+        jvmOptions.addAll(List.of(
+                "-Xmx1g",
+                "-D" + EngineVariant.JOBS_PROPERTY + "=true",
+                "-D" + EngineVariant.START_TIME_PROPERTY + "=" + firstRunStart(directory)));
         BenchResources.runWith(resources -> {
-            MultiProcessCluster.Program onH2 = nodeArguments -> ChildJvms.command(directory, PROGRAMS.get(model), jvmOptions, nodeArguments);
-            MultiProcessCluster.Program program = postgres ? withPostgres(resources.open(PostgresServer::new), onH2) : onH2;
+            MultiProcessCluster.Program onH2 =
+                    nodeArguments -> ChildJvms.command(directory, PROGRAMS.get(model), jvmOptions, nodeArguments);
+            MultiProcessCluster.Program program =
+                    postgres ? withPostgres(resources.open(PostgresServer::new), onH2) : onH2;
             MultiProcessCluster cluster = resources.open(() -> MultiProcessCluster.launch(directory, program));
             RestartBench bench = new RestartBench(cluster, size.get(0));
             bench.fill();
@@ -83,7 +89,8 @@ public final class RestartBench {
             if (model.equals("p01")) {
                 bench.measureTamperDetection(size.get(1));
             }
-            Optional<ApplicationNodeLauncher> application = ApplicationNodeLauncher.of(cluster).filter(any -> !postgres && model.equals("p01"));
+            Optional<ApplicationNodeLauncher> application =
+                    ApplicationNodeLauncher.of(cluster).filter(any -> !postgres && model.equals("p01"));
             if (application.isPresent()) {
                 bench.measure(application.get(), size.get(1));
             }
@@ -140,7 +147,8 @@ public final class RestartBench {
             stopped[round] = timeStart(nextNode(leader));
             leader = cluster.awaitLeader(ShardRegistry.MAIN);
             submitMore(leader);
-            promoted[round] = FailoverBench.measureFailover(cluster, leader, nextNode(leader), serial.incrementAndGet());
+            promoted[round] =
+                    FailoverBench.measureFailover(cluster, leader, nextNode(leader), serial.incrementAndGet());
             killed[round] = timeStart(leader);
             System.out.printf(
                     Locale.ROOT,
@@ -217,7 +225,8 @@ public final class RestartBench {
         cluster.awaitReady(node);
         cluster.execute(node, "finish " + cluster.sendWithRetry(node, "task " + number));
         if (openCases(node) < cases) {
-            throw new IOException(MultiProcessCluster.name(node) + " shows " + openCases(node) + " open cases of " + cases);
+            throw new IOException(
+                    MultiProcessCluster.name(node) + " shows " + openCases(node) + " open cases of " + cases);
         }
         return secondsSince(start);
     }

@@ -65,7 +65,8 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
         long start = System.nanoTime();
         for (int shard = cluster.shards().size(); shard < count; shard++) {
             cluster.addShard("s" + shard, SyntheticDivisions.forShard(shard));
-            String number = system.send(0, "file 0 " + ClientWorkload.nextSerial() + " " + SyntheticDivisions.forShard(shard));
+            String number =
+                    system.send(0, "file 0 " + ClientWorkload.nextSerial() + " " + SyntheticDivisions.forShard(shard));
             if (!number.endsWith("-S" + shard)) {
                 throw new IOException(number + " was not filed in the shard s" + shard + "; nothing would be measured");
             }

@@ -54,7 +54,8 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
         List<ClientWorkload.Assignment> assignments = new ArrayList<>();
         for (int client = 0; client < clients; client++) {
             int shard = client % row.shards();
-            assignments.add(new ClientWorkload.Assignment(cluster.awaitLeader(cluster.shards().get(shard)), SyntheticDivisions.forShard(shard)));
+            assignments.add(new ClientWorkload.Assignment(
+                    cluster.awaitLeader(cluster.shards().get(shard)), SyntheticDivisions.forShard(shard)));
         }
         SystemCpuTime before = SystemCpuTime.now();
         long start = System.nanoTime();

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.chancery.perf.MachineInfo;
 import org.chancery.perf.BenchArguments;
+import org.chancery.perf.MachineInfo;
 import org.chancery.perf.faults.MultiProcessCluster;
 import org.chancery.perf.hosts.VirtualHosts;
 import org.chancery.perf.hosts.VirtualNetwork;
@@ -50,9 +50,11 @@ public final class ShardsBench {
         PrintStream out = System.out;
         Path directory = Files.createTempDirectory("shards");
         out.println(MachineInfo.describe(directory));
-        BenchSystemLauncher launcher = new BenchSystemLauncher(directory, resources, List.of("-D" + SyntheticDivisions.COUNT_PROPERTY + "=" + counts.getLast()));
+        BenchSystemLauncher launcher = new BenchSystemLauncher(
+                directory, resources, List.of("-D" + SyntheticDivisions.COUNT_PROPERTY + "=" + counts.getLast()));
         VirtualNetwork network = resources.open(() -> new VirtualNetwork(MultiProcessCluster.NODES, directory));
-        MultiProcessCluster cluster = resources.open(() -> MultiProcessCluster.launch(directory, network, launcher::command));
+        MultiProcessCluster cluster =
+                resources.open(() -> MultiProcessCluster.launch(directory, network, launcher::command));
         BenchTarget system = new BenchTarget("the cluster", cluster.sockets(), cluster.pids());
         int totalClients = counts.getLast() * clients;
         new JitWarmUp(seconds, MAX_WARM_UP, out).run(system, new ClientWorkload(totalClients));

@@ -36,13 +36,15 @@ final class SyntheticDivisions {
         }
         ServiceBundle registration = config.services().getFirst();
         Map<String, byte[]> files = new HashMap<>(registration.resources());
-        IntStream.range(1, count).forEach(shard -> files.replaceAll((name, file) -> addFormOption(forShard(shard), file)));
+        IntStream.range(1, count)
+                .forEach(shard -> files.replaceAll((name, file) -> addFormOption(forShard(shard), file)));
         Map<String, ServiceTaskHandler> handlers = new HashMap<>(registration.handlers());
         handlers.put(CHECK, context -> {
             registration.handlers().get(CHECK).run(context);
             context.setVariable("addressKnown", true);
         });
-        List<ServiceBundle> services = List.of(new ServiceBundle(registration.name(), files, handlers, registration.calendar()));
+        List<ServiceBundle> services =
+                List.of(new ServiceBundle(registration.name(), files, handlers, registration.calendar()));
         return new EngineConfig(
                 config.nodeId(), config.database(), config.clock(), services, config.checks(), config.runJobs());
     }
@@ -51,7 +53,9 @@ final class SyntheticDivisions {
     private static byte[] addFormOption(String division, byte[] file) {
         String defaultOption = "\"value\": \"" + RegistrationWorkload.DIVISION + "\"";
         return new String(file, StandardCharsets.UTF_8)
-                .replace(defaultOption, "\"value\": \"%1$s\", \"label\": \"%1$s\"}, {%2$s".formatted(division, defaultOption))
+                .replace(
+                        defaultOption,
+                        "\"value\": \"%1$s\", \"label\": \"%1$s\"}, {%2$s".formatted(division, defaultOption))
                 .getBytes(StandardCharsets.UTF_8);
     }
 }

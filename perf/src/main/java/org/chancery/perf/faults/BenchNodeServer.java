@@ -13,11 +13,11 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardedEngine;
-import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.fixtures.RetryingClient;
-import org.chancery.ledger.TreeHead;
+import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.TreeHead;
 
 /** The ledger and engines of one {@link MultiProcessCluster} process, with the requests common to all workloads. */
 public final class BenchNodeServer {
@@ -38,7 +38,8 @@ public final class BenchNodeServer {
     BenchNodeServer(LedgerNodeConfig ledger, EngineConfig config, CommitFailpoints failpoints) {
         ledgerNode = LedgerNode.start(ledger);
         String name = ledgerNode.ledger().messaging().orElseThrow().self().replace("voter", "engine");
-        engine = ShardedEngine.start(config.withNodeId(name), ledgerNode.ledger(), ledgerNode.subjectKeys(), failpoints);
+        engine =
+                ShardedEngine.start(config.withNodeId(name), ledgerNode.ledger(), ledgerNode.subjectKeys(), failpoints);
         ledgerNode.ledger().witnesses().startChecking(engine::newConformanceChecker);
     }
 
@@ -111,8 +112,9 @@ public final class BenchNodeServer {
         return engine.shards().all().stream()
                 .filter(shard -> shard.name().equals(name))
                 .findFirst()
-                .flatMap(shard ->
-                        shard.engine().map(shardEngine -> shardEngine.availability().name()).or(shard::startupError))
+                .flatMap(shard -> shard.engine()
+                        .map(shardEngine -> shardEngine.availability().name())
+                        .or(shard::startupError))
                 .orElse("not begun");
     }
 

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 public final class ChildJvms {
 
     /** Options for a short-lived JVM that shares the machine. */
-    public static final List<String> LIGHTWEIGHT_OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx400m");
+    public static final List<String> LIGHTWEIGHT_OPTIONS =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx400m");
 
     private ChildJvms() {}
 

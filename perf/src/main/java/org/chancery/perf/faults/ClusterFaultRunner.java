@@ -89,7 +89,8 @@ public final class ClusterFaultRunner {
         }
         try (PostgresServer server = PostgresServer.inNamespace(hosts.network().commandPrefix(POSTGRES_NODE))) {
             log("%s keeps its rows in PostgreSQL", MultiProcessCluster.name(POSTGRES_NODE));
-            return run(minDuration, Optional.of(hosts), nodeProgram.withPostgres(POSTGRES_NODE, server.url("postgres")));
+            return run(
+                    minDuration, Optional.of(hosts), nodeProgram.withPostgres(POSTGRES_NODE, server.url("postgres")));
         }
     }
 
@@ -102,7 +103,12 @@ public final class ClusterFaultRunner {
                 List<NodeFault> faults = NodeFault.supported(hosts.isPresent(), random);
                 for (NodeFault fault : minDuration.isZero() ? NodeFault.onePerCategory(faults) : faults) {
                     if (violations.isEmpty()) {
-                        runRound(rounds++, fault, minDuration.isZero() ? SHORT_FAULT_MILLIS : MAX_FAULT_MILLIS, cluster, clients);
+                        runRound(
+                                rounds++,
+                                fault,
+                                minDuration.isZero() ? SHORT_FAULT_MILLIS : MAX_FAULT_MILLIS,
+                                cluster,
+                                clients);
                     }
                 }
             } while (violations.isEmpty() && clients.failure().isEmpty() && System.nanoTime() < deadline);
@@ -118,16 +124,17 @@ public final class ClusterFaultRunner {
      */
     public List<String> rollingRestart(int times) throws IOException, InterruptedException {
         RequestTracker requests = new RequestTracker(2);
-        return runUnderLoad(Optional.empty(), MultiProcessCluster.faultTestNodes(directory), requests, (cluster, clients) -> {
-            for (int round = 0; round < times * MultiProcessCluster.NODES && violations.isEmpty(); round++) {
-                restart(round % MultiProcessCluster.NODES, cluster, clients);
-            }
-            clients.close();
-            log("%s", requests);
-            if (requests.failed() > 0) {
-                violations.add(requests.failed() + " requests failed although they were repeated");
-            }
-        });
+        return runUnderLoad(
+                Optional.empty(), MultiProcessCluster.faultTestNodes(directory), requests, (cluster, clients) -> {
+                    for (int round = 0; round < times * MultiProcessCluster.NODES && violations.isEmpty(); round++) {
+                        restart(round % MultiProcessCluster.NODES, cluster, clients);
+                    }
+                    clients.close();
+                    log("%s", requests);
+                    if (requests.failed() > 0) {
+                        violations.add(requests.failed() + " requests failed although they were repeated");
+                    }
+                });
     }
 
     private void restart(int node, MultiProcessCluster cluster, FaultTestWorkload clients)
@@ -151,11 +158,15 @@ public final class ClusterFaultRunner {
     }
 
     private List<String> runUnderLoad(
-            Optional<VirtualHosts> hosts, MultiProcessCluster.Program program, RequestTracker requests, FaultScript script)
+            Optional<VirtualHosts> hosts,
+            MultiProcessCluster.Program program,
+            RequestTracker requests,
+            FaultScript script)
             throws IOException, InterruptedException {
         ClientCallLog callLog = new ClientCallLog(directory.resolve("notebook"));
         try (MultiProcessCluster cluster = MultiProcessCluster.launch(directory, hosts, program);
-                FaultTestWorkload clients = new FaultTestWorkload(cluster, CLIENTS, THINK_MILLIS, seed, requests, callLog)) {
+                FaultTestWorkload clients =
+                        new FaultTestWorkload(cluster, CLIENTS, THINK_MILLIS, seed, requests, callLog)) {
             log("people work");
             cluster.addShard(ConsistencyChecker.EAST, ConsistencyChecker.EAST);
             awaitProgressInEachShard(cluster, clients, Map.of(), "the beginning");
@@ -172,7 +183,8 @@ public final class ClusterFaultRunner {
         return violations;
     }
 
-    private void runRound(int round, NodeFault fault, int maxMillis, MultiProcessCluster cluster, FaultTestWorkload clients)
+    private void runRound(
+            int round, NodeFault fault, int maxMillis, MultiProcessCluster cluster, FaultTestWorkload clients)
             throws IOException, InterruptedException {
         boolean atLeader = random.nextBoolean();
         int other = 1 + random.nextInt(MultiProcessCluster.NODES - 1);
@@ -181,8 +193,8 @@ public final class ClusterFaultRunner {
         int leader = cluster.awaitLeader(
                 cluster.shards().get(round % cluster.shards().size()));
         int node = atLeader ? leader : (leader + other) % MultiProcessCluster.NODES;
-        String message = "round " + round + ": " + MultiProcessCluster.name(node) + ", which led " + cluster.shardsLedBy(node) + ", "
-                + fault;
+        String message = "round " + round + ": " + MultiProcessCluster.name(node) + ", which led "
+                + cluster.shardsLedBy(node) + ", " + fault;
         int before = clients.completions();
         Map<String, Integer> beforeByShard = clients.completionsByShard();
         long injectedAt = System.nanoTime();
@@ -196,7 +208,10 @@ public final class ClusterFaultRunner {
         cluster.awaitReady(node);
         log(
                 "%s for %.1f s, back after %.1f s, %d completions",
-                message, (healedAt - injectedAt) / 1e9, (System.nanoTime() - healedAt) / 1e9, clients.completions() - before);
+                message,
+                (healedAt - injectedAt) / 1e9,
+                (System.nanoTime() - healedAt) / 1e9,
+                clients.completions() - before);
     }
 
     /** Waits for a completion in every shard, which must happen however long one of the three nodes is down. */

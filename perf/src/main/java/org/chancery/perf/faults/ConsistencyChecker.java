@@ -108,14 +108,16 @@ final class ConsistencyChecker {
         Map<String, Integer> runs = countCompletions(job);
         checkNoDuplicates(job, runs);
         if (runs.size() != cases) {
-            violations.add("lost: '" + job + "' ran in " + runs.size() + " cases of " + cases + "; " + engine.workload());
+            violations.add(
+                    "lost: '" + job + "' ran in " + runs.size() + " cases of " + cases + "; " + engine.workload());
         }
     }
 
     private void checkNoDuplicates(String element, Map<String, Integer> counts) {
         counts.forEach((pseudonym, times) -> {
             if (times > 1) {
-                violations.add("twice: '" + element + "' of a case (" + pseudonym + ") was completed " + times + " times");
+                violations.add(
+                        "twice: '" + element + "' of a case (" + pseudonym + ") was completed " + times + " times");
             }
         });
     }

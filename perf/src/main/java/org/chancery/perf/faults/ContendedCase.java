@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.perf.history.CaseTaskModel;
+import org.chancery.perf.history.HistoryOperation;
 import org.chancery.perf.history.LinearizabilityChecker;
 import org.chancery.perf.history.LinearizabilityChecker.Verdict;
-import org.chancery.perf.history.HistoryOperation;
 
 /** A case that several clients use concurrently, with the history of their calls and responses. */
 final class ContendedCase {
@@ -35,7 +35,9 @@ final class ContendedCase {
 
     /** Returns the shard encoded in a case number. */
     static String shardOf(String number) {
-        return number.toLowerCase(Locale.ROOT).endsWith("-" + ConsistencyChecker.EAST) ? ConsistencyChecker.EAST : ShardRegistry.MAIN;
+        return number.toLowerCase(Locale.ROOT).endsWith("-" + ConsistencyChecker.EAST)
+                ? ConsistencyChecker.EAST
+                : ShardRegistry.MAIN;
     }
 
     String task() {
@@ -62,7 +64,8 @@ final class ContendedCase {
         if (result.verdict() == Verdict.LINEARIZABLE) {
             return Optional.empty();
         }
-        long start = history.stream().mapToLong(HistoryOperation::invokedAt).min().orElse(0);
+        long start =
+                history.stream().mapToLong(HistoryOperation::invokedAt).min().orElse(0);
         return Optional.of(history.stream()
                 .sorted(Comparator.comparingLong(HistoryOperation::invokedAt))
                 .map(operation -> format(operation, start))

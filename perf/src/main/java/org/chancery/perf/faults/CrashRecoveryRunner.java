@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.chancery.engine.gate.CommitFailpoints.Step;
 import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.engine.gate.CommitFailpoints.Step;
 
 /**
  * Runs seeded rounds that kill a node at a commit gate step and restart it. Each start verifies the state left by the
@@ -112,7 +112,8 @@ public final class CrashRecoveryRunner {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(outputFile(data, round).toFile());
-        server.ifPresent(postgres -> builder.environment().put(CrashTestNode.DATABASE_ENV, postgres.url(databaseName(data))));
+        server.ifPresent(
+                postgres -> builder.environment().put(CrashTestNode.DATABASE_ENV, postgres.url(databaseName(data))));
         Process process = builder.start();
         if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly().waitFor();

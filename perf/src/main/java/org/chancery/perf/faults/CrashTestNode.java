@@ -18,10 +18,10 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.UserTaskService;
+import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.gate.CommitFailpoints.Step;
-import org.chancery.engine.fixtures.RetryingClient;
-import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
@@ -61,10 +61,15 @@ public final class CrashTestNode {
                 ? new CrashFailpoint(CommitFailpoints.Step.valueOf(args[2]), Integer.parseInt(args[3]), armed)
                 : CommitFailpoints.NONE;
         ClientCallLog callLog = new ClientCallLog(directory.resolve("notebook"));
-        try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.test/faults", directory));
+        try (LedgerNode ledgerNode =
+                        LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.test/faults", directory));
                 Engine engine = EngineNode.start(
-                        config(directory, "round.bpmn", false), ledgerNode.ledger(), ledgerNode.subjectKeys(), failpoints)) {
-            List<String> violations = new ConsistencyChecker(engine, List.of(engine), List.of(), callLog.read()).check();
+                        config(directory, "round.bpmn", false),
+                        ledgerNode.ledger(),
+                        ledgerNode.subjectKeys(),
+                        failpoints)) {
+            List<String> violations =
+                    new ConsistencyChecker(engine, List.of(engine), List.of(), callLog.read()).check();
             violations.forEach(System.out::println);
             if (!violations.isEmpty()) {
                 Runtime.getRuntime().halt(EXIT_INCONSISTENT);
@@ -142,7 +147,8 @@ public final class CrashTestNode {
     }
 
     /** Halts the JVM as {@code kill -9} would: no shutdown hooks, no flushing. */
-    private record CrashFailpoint(CommitFailpoints.Step step, AtomicInteger remaining, AtomicBoolean armed) implements CommitFailpoints {
+    private record CrashFailpoint(CommitFailpoints.Step step, AtomicInteger remaining, AtomicBoolean armed)
+            implements CommitFailpoints {
 
         CrashFailpoint(CommitFailpoints.Step step, int occurrence, AtomicBoolean armed) {
             this(step, new AtomicInteger(occurrence), armed);

@@ -14,6 +14,10 @@ public final class DeliveryBench {
     public static void run() throws Exception {
         Path directory = Files.createTempDirectory("delivery");
         System.out.println("data and output in " + directory);
-        System.exit(DeliveryCrashRunner.run(directory, DeliveryCrashPoint.ALL, System.out).isEmpty() ? 0 : 1);
+        System.exit(
+                DeliveryCrashRunner.run(directory, DeliveryCrashPoint.ALL, System.out)
+                                .isEmpty()
+                        ? 0
+                        : 1);
     }
 }

@@ -18,9 +18,10 @@ import org.chancery.ledger.LedgerEntry;
  */
 record DeliveryCrashPoint(String transition, Step step) {
 
-    static final List<DeliveryCrashPoint> ALL = Stream.of(MessageDeliveryChecker.SENT, MessageDeliveryChecker.RECEIVED, MessageDeliveryChecker.DELIVERED)
-            .flatMap(transition ->
-                    Stream.of(Step.BEFORE_PROPOSE, Step.AFTER_QUORUM).map(step -> new DeliveryCrashPoint(transition, step)))
+    static final List<DeliveryCrashPoint> ALL = Stream.of(
+                    MessageDeliveryChecker.SENT, MessageDeliveryChecker.RECEIVED, MessageDeliveryChecker.DELIVERED)
+            .flatMap(transition -> Stream.of(Step.BEFORE_PROPOSE, Step.AFTER_QUORUM)
+                    .map(step -> new DeliveryCrashPoint(transition, step)))
             .toList();
 
     void arm(Path directory) throws IOException {

@@ -49,8 +49,8 @@ final class DeliveryCrashRunner {
      */
     static List<String> run(Path directory, List<DeliveryCrashPoint> crashPoints, PrintStream out)
             throws IOException, InterruptedException {
-        try (MultiProcessCluster cluster =
-                MultiProcessCluster.launch(directory, arguments -> ChildJvms.command(directory, DeliveryTestNode.class, arguments))) {
+        try (MultiProcessCluster cluster = MultiProcessCluster.launch(
+                directory, arguments -> ChildJvms.command(directory, DeliveryTestNode.class, arguments))) {
             cluster.addShard(ConsistencyChecker.EAST, ConsistencyChecker.EAST);
             DeliveryCrashRunner runner = new DeliveryCrashRunner(directory, cluster, out);
             for (DeliveryCrashPoint crashPoint : crashPoints) {

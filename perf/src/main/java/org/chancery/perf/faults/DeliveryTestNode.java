@@ -22,7 +22,8 @@ public record DeliveryTestNode(BenchNodeServer node) {
         BenchNodeServer node = new BenchNodeServer(
                 new LedgerNodeConfig(MultiProcessCluster.ORIGIN, directory, List.of(), Duration.ofSeconds(4), 0),
                 CrashTestNode.config(directory, "delivery.bpmn", false),
-                (step, record) -> DeliveryCrashPoint.ALL.forEach(crashPoint -> crashPoint.crashIfReached(directory.getParent(), step, record)));
+                (step, record) -> DeliveryCrashPoint.ALL.forEach(
+                        crashPoint -> crashPoint.crashIfReached(directory.getParent(), step, record)));
         node.serve(Path.of(args[1]), new DeliveryTestNode(node)::handle);
     }
 

@@ -32,15 +32,16 @@ public final class FailoverBench {
         List<Double> seconds;
         List<String> violations;
         ClientCallLog callLog = new ClientCallLog(directory.resolve("notebook"));
-        try (MultiProcessCluster cluster = MultiProcessCluster.launch(directory, MultiProcessCluster.faultTestNodes(directory));
+        try (MultiProcessCluster cluster =
+                        MultiProcessCluster.launch(directory, MultiProcessCluster.faultTestNodes(directory));
                 FaultTestWorkload clients =
                         new FaultTestWorkload(cluster, CLIENTS, THINK_MILLIS, 1, new RequestTracker(1), callLog)) {
             seconds = runKills(cluster, kills, callLog);
             clients.close();
             violations = new PostRunVerifier(cluster, clients, directory.resolve("notebook")).verify();
         }
-        SampleSummary summary =
-                SampleSummary.of(seconds.stream().mapToDouble(Double::doubleValue).toArray());
+        SampleSummary summary = SampleSummary.of(
+                seconds.stream().mapToDouble(Double::doubleValue).toArray());
         System.out.printf(
                 Locale.ROOT,
                 "from a leader's kill to the next acknowledged completion: median %.1f s, worst %.1f s of %d%n",

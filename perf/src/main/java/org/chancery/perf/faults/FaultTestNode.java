@@ -67,7 +67,8 @@ public final class FaultTestNode {
                 | EngineException.Failed e) {
             return new NodeResponse(NodeResponse.Kind.REFUSED, e.toString());
         } catch (EngineException e) {
-            return new NodeResponse(NodeResponse.Kind.TOLD, e.toString()); // unexpected: no valid history has this response
+            return new NodeResponse(
+                    NodeResponse.Kind.TOLD, e.toString()); // unexpected: no valid history has this response
         }
     }
 
@@ -82,7 +83,8 @@ public final class FaultTestNode {
                         .orElse("");
             case "claim" -> runAndConfirm(() -> engine.tasks().claim(clerk(request[2]), request[1]));
             case "release" -> runAndConfirm(() -> engine.tasks().release(clerk(request[2]), request[1]));
-            case "complete" -> runAndConfirm(() -> engine.tasks().complete(clerk(request[2]), request[1], Map.of("mark", 1)));
+            case "complete" ->
+                runAndConfirm(() -> engine.tasks().complete(clerk(request[2]), request[1], Map.of("mark", 1)));
             case "look" -> readAssignee(clerk(request[2]), request[1]);
             case "finish" ->
                 runAndConfirm(() -> RETRY.complete(engine.tasks(), CrashTestNode.CLERK, request[1], Map.of("mark", 1)));

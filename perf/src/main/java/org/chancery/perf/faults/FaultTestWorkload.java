@@ -34,7 +34,15 @@ final class FaultTestWorkload implements AutoCloseable {
 
     /** The task actions, repeated according to their relative frequency. */
     private static final List<Action> ACTION_MIX = List.of(
-            Action.CLAIM, Action.CLAIM, Action.CLAIM, Action.RELEASE, Action.COMPLETE, Action.COMPLETE, Action.LOOK, Action.LOOK, Action.LOOK);
+            Action.CLAIM,
+            Action.CLAIM,
+            Action.CLAIM,
+            Action.RELEASE,
+            Action.COMPLETE,
+            Action.COMPLETE,
+            Action.LOOK,
+            Action.LOOK,
+            Action.LOOK);
 
     private final MultiProcessCluster cluster;
     private final RequestTracker requests;
@@ -50,7 +58,12 @@ final class FaultTestWorkload implements AutoCloseable {
 
     /** @param maxThinkMillis the maximum think time between actions */
     FaultTestWorkload(
-            MultiProcessCluster cluster, int count, int maxThinkMillis, long seed, RequestTracker requests, ClientCallLog callLog) {
+            MultiProcessCluster cluster,
+            int count,
+            int maxThinkMillis,
+            long seed,
+            RequestTracker requests,
+            ClientCallLog callLog) {
         this.requests = requests;
         this.cluster = cluster;
         this.callLog = callLog;
@@ -95,8 +108,8 @@ final class FaultTestWorkload implements AutoCloseable {
             ContendedCase newCase = new ContendedCase(name + "-" + submitted++);
             callLog.recordRequested(newCase.key());
             cases.add(newCase);
-            String number =
-                    retry(() -> requests.execute(() -> sendAndRecord(newCase, new Call(Action.APPLY, ""), "apply " + newCase.key())));
+            String number = retry(() -> requests.execute(
+                    () -> sendAndRecord(newCase, new Call(Action.APPLY, ""), "apply " + newCase.key())));
             callLog.recordStarted(newCase.key(), number);
             newCase.markSubmitted(number, retry(() -> findTask(number)));
             open.add(newCase);
@@ -113,7 +126,8 @@ final class FaultTestWorkload implements AutoCloseable {
         private void performRandomAction(ContendedCase sharedCase) {
             Action action = ACTION_MIX.get(random.nextInt(ACTION_MIX.size()));
             String request = action.name().toLowerCase(Locale.ROOT) + " " + sharedCase.task() + " " + name;
-            Optional<String> response = requests.execute(() -> sendAndRecord(sharedCase, new Call(action, name), request));
+            Optional<String> response =
+                    requests.execute(() -> sendAndRecord(sharedCase, new Call(action, name), request));
             if (action == Action.COMPLETE && response.filter("ok"::equals).isPresent()) {
                 callLog.recordCompleted(sharedCase.number());
                 completions.merge(ContendedCase.shardOf(sharedCase.number()), 1, Integer::sum);
@@ -131,7 +145,8 @@ final class FaultTestWorkload implements AutoCloseable {
             long called = System.nanoTime();
             NodeResponse response = send(request);
             if (response.kind() == NodeResponse.Kind.TOLD) {
-                sharedCase.add(new HistoryOperation<>(name, call, Optional.of(response.text()), called, System.nanoTime()));
+                sharedCase.add(
+                        new HistoryOperation<>(name, call, Optional.of(response.text()), called, System.nanoTime()));
             }
             if (response.kind() == NodeResponse.Kind.UNKNOWN && call.action() != Action.LOOK) {
                 sharedCase.add(HistoryOperation.unknown(name, call, called));

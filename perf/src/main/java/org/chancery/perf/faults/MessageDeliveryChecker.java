@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.ShardedEngine;
 import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.ShardedEngine;
 import org.chancery.ledger.verify.MerkleHasher;
 
 /**
@@ -73,7 +73,10 @@ record MessageDeliveryChecker(ShardedEngine engine, String sender, String recipi
     }
 
     private List<CaseService.Step> steps(String transition) {
-        return engine.cases().auditTrail(CrashTestNode.AUDITOR, transition.equals(RECEIVED) ? recipient : sender).stream()
+        return engine
+                .cases()
+                .auditTrail(CrashTestNode.AUDITOR, transition.equals(RECEIVED) ? recipient : sender)
+                .stream()
                 .filter(step -> step.transition().equals(transition))
                 .toList();
     }

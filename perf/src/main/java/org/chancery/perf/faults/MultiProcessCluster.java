@@ -51,7 +51,9 @@ public final class MultiProcessCluster implements AutoCloseable {
         /** Returns a program in which one node uses the PostgreSQL database at this URL. */
         default Program withPostgres(int node, String jdbcUrl) {
             return arguments -> Path.of(arguments.getFirst()).endsWith(name(node))
-                    ? Stream.concat(Stream.of("env", CrashTestNode.DATABASE_ENV + "=" + jdbcUrl), command(arguments).stream())
+                    ? Stream.concat(
+                                    Stream.of("env", CrashTestNode.DATABASE_ENV + "=" + jdbcUrl),
+                                    command(arguments).stream())
                             .toList()
                     : command(arguments);
         }
@@ -96,7 +98,8 @@ public final class MultiProcessCluster implements AutoCloseable {
         }
     }
 
-    private MultiProcessCluster(Path directory, Optional<VirtualHosts> hosts, Optional<VirtualNetwork> network, Program program)
+    private MultiProcessCluster(
+            Path directory, Optional<VirtualHosts> hosts, Optional<VirtualNetwork> network, Program program)
             throws IOException {
         this.directory = directory;
         this.program = program;
@@ -162,7 +165,10 @@ public final class MultiProcessCluster implements AutoCloseable {
     }
 
     public void start(int node) throws IOException {
-        start(node, program.command(List.of(dataDirectory(node).toString(), socket(node).toString())));
+        start(
+                node,
+                program.command(
+                        List.of(dataDirectory(node).toString(), socket(node).toString())));
     }
 
     /** Starts a different program in place of a node. */

@@ -2,8 +2,8 @@ package org.chancery.perf.faults;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.chancery.perf.MachineInfo;
 import org.chancery.perf.BenchArguments;
+import org.chancery.perf.MachineInfo;
 
 /** {@code ./chancery bench rolling [times]}: restarts all nodes in turn under load, twice by default. */
 public final class RollingRestartBench {

@@ -58,7 +58,8 @@ public final class UnixSocketRpc {
      */
     public static String call(Path socket, String request, Duration timeout) throws IOException {
         try (SocketChannel node = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            ScheduledFuture<?> timeoutTask = TIMEOUT_SCHEDULER.schedule(() -> close(node), timeout.toMillis(), TimeUnit.MILLISECONDS);
+            ScheduledFuture<?> timeoutTask =
+                    TIMEOUT_SCHEDULER.schedule(() -> close(node), timeout.toMillis(), TimeUnit.MILLISECONDS);
             try {
                 connect(node, socket);
                 write(node, request);

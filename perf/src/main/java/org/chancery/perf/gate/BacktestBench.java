@@ -18,10 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.chancery.engine.Actor;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.DecisionReevaluation;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.DecisionReevaluation;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.perf.MachineInfo;
@@ -46,12 +46,16 @@ public final class BacktestBench {
         Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "backtest");
         System.out.println(MachineInfo.describe(directory));
         try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("bench.example/main", directory));
-                Engine engine = EngineVariant.startEngine(directory.resolve("engine"), ledgerNode.ledger(), ledgerNode.subjectKeys())) {
+                Engine engine = EngineVariant.startEngine(
+                        directory.resolve("engine"), ledgerNode.ledger(), ledgerNode.subjectKeys())) {
             long start = System.nanoTime();
             List<String> numbers = createCases(new RegistrationWorkload(engine.cases(), engine.tasks()), cases);
             System.out.printf(
-                    "%d cases of %d records each made in %.0f s%n", cases, RegistrationWorkload.TRANSACTIONS, secondsSince(start));
-            ModelFiles active = engine.workbench().drafts().files(ANALYST, new ModelRevisionRef.DeployedVersion(BusinessRegistrationBundle.KEY, 1));
+                    "%d cases of %d records each made in %.0f s%n",
+                    cases, RegistrationWorkload.TRANSACTIONS, secondsSince(start));
+            ModelFiles active = engine.workbench()
+                    .drafts()
+                    .files(ANALYST, new ModelRevisionRef.DeployedVersion(BusinessRegistrationBundle.KEY, 1));
             ModelFiles stricter = active.with(Map.of(
                     TABLE, active.texts().get(TABLE).replace(" 70<", " 50<").replace("..70)", "..50)")));
             BacktestService backtests = engine.workbench().backtests();
@@ -108,17 +112,23 @@ public final class BacktestBench {
                     .filter(step -> step.transition().equals("decision"))
                     .map(CaseService.Step::leaf)
                     .distinct()
-                    .forEach(leaf -> cases.reevaluateDecisions(AUDITOR, number, leaf).forEach(one -> found.add(one.finding())));
+                    .forEach(leaf ->
+                            cases.reevaluateDecisions(AUDITOR, number, leaf).forEach(one -> found.add(one.finding())));
         }
         System.out.printf(
                 "%d of %d past decisions re-run to the same result in %.1f s; findings: %s%n",
-                Collections.frequency(found, DecisionReevaluation.Finding.SAME), found.size(), secondsSince(start), Set.copyOf(found));
+                Collections.frequency(found, DecisionReevaluation.Finding.SAME),
+                found.size(),
+                secondsSince(start),
+                Set.copyOf(found));
     }
 
     private static void measure(BacktestService backtests, String name, ModelFiles files, int cases)
             throws InterruptedException {
         long start = System.nanoTime();
-        String id = backtests.start(ANALYST, new BacktestService.Request(BusinessRegistrationBundle.KEY, files, Instant.EPOCH, cases, false));
+        String id = backtests.start(
+                ANALYST,
+                new BacktestService.Request(BusinessRegistrationBundle.KEY, files, Instant.EPOCH, cases, false));
         while (backtests.get(ANALYST, id).state() == BacktestService.State.RUNNING) {
             Thread.sleep(10);
         }

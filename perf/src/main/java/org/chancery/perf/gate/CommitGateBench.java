@@ -49,9 +49,10 @@ public final class CommitGateBench {
         Path directory = Files.createTempDirectory("chancery-bench-gate");
         CommitStepTimer times = new CommitStepTimer();
         try (PostgresServer postgres = new PostgresServer();
-                LedgerNode ledgerNode =
-                        LedgerNode.start(LedgerNodeConfig.singleMachine("bench.chancery/gate", directory.resolve("ledger")));
-                EngineVariant gated = EngineVariant.gated(directory.resolve("gated"), ledgerNode.ledger(), ledgerNode.subjectKeys(), times);
+                LedgerNode ledgerNode = LedgerNode.start(
+                        LedgerNodeConfig.singleMachine("bench.chancery/gate", directory.resolve("ledger")));
+                EngineVariant gated = EngineVariant.gated(
+                        directory.resolve("gated"), ledgerNode.ledger(), ledgerNode.subjectKeys(), times);
                 EngineVariant h2 = EngineVariant.ungated(
                         "bare, H2",
                         new EngineConfig.Database.H2(directory.resolve("bare")),
@@ -63,14 +64,17 @@ public final class CommitGateBench {
                         ledgerNode.ledger(),
                         ledgerNode.subjectKeys())) {
             measure(List.of(gated, h2, pg), times);
-            RecordSizeReport.of(ledgerNode.ledger(), Math.max(0, ledgerNode.ledger().head().size() - 5_000))
+            RecordSizeReport.of(
+                            ledgerNode.ledger(),
+                            Math.max(0, ledgerNode.ledger().head().size() - 5_000))
                     .print();
         } finally {
             delete(directory);
         }
     }
 
-    private void measure(List<EngineVariant> variants, CommitStepTimer times) throws InterruptedException, ExecutionException {
+    private void measure(List<EngineVariant> variants, CommitStepTimer times)
+            throws InterruptedException, ExecutionException {
         System.out.printf(
                 "%d clients, blocks of %d s, %d rounds after one for warming up; a case is %d transactions%n",
                 clients, seconds, rounds, RegistrationWorkload.TRANSACTIONS);
@@ -101,7 +105,8 @@ public final class CommitGateBench {
             }
             System.out.printf("gated ÷ %s: median ratio %s%n", other.name(), SampleSummary.of(ratios));
         }
-        double meanRate = gated.stream().mapToDouble(Double::doubleValue).average().orElse(0);
+        double meanRate =
+                gated.stream().mapToDouble(Double::doubleValue).average().orElse(0);
         System.out.printf(
                 Locale.ROOT,
                 "a gated transaction takes %.2f ms for its client; of these %s%n",

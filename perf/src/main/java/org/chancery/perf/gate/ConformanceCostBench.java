@@ -17,12 +17,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineNode;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.witness.ConformanceAttestor;
 import org.chancery.ledger.witness.Witness;
@@ -62,7 +62,8 @@ public final class ConformanceCostBench {
     public static void run(Path directory, long entries) throws IOException, InterruptedException, ExecutionException {
         try (LedgerNode ledgerNode = LedgerNode.start(
                         new LedgerNodeConfig(ORIGIN, directory.resolve("log"), List.of(0, 0, 0), APPEND_TIMEOUT, 0));
-                Engine engine = EngineVariant.startEngine(directory.resolve("database"), ledgerNode.ledger(), ledgerNode.subjectKeys())) {
+                Engine engine = EngineVariant.startEngine(
+                        directory.resolve("database"), ledgerNode.ledger(), ledgerNode.subjectKeys())) {
             long before = ledgerNode.ledger().head().size();
             new RegistrationWorkload(engine.cases(), engine.tasks()).runCase(0, 1);
             SyntheticCaseLog log = createLog(ledgerNode.ledger(), before, CONCURRENT_CASES);
@@ -79,7 +80,9 @@ public final class ConformanceCostBench {
             SyntheticCaseLog wideLog = createLog(ledgerNode.ledger(), before, MANY_CONCURRENT_CASES);
             size = wideLog.roundToWholeCases(0);
             new ConformanceCostBench(directory.resolve("crowd"), engine, wideLog)
-                    .measureWitness(wideLog.head(size), "fresh, %d entries of %d cases at a time".formatted(size, MANY_CONCURRENT_CASES));
+                    .measureWitness(
+                            wideLog.head(size),
+                            "fresh, %d entries of %d cases at a time".formatted(size, MANY_CONCURRENT_CASES));
         }
     }
 
@@ -104,7 +107,8 @@ public final class ConformanceCostBench {
         generationNanos = start - generationNanos;
         long heap = usedHeap();
         start = cpuNanos();
-        ConformanceChecker checker = EngineNode.newConformanceChecker(hash -> engine.models().findByHash(hash));
+        ConformanceChecker checker =
+                EngineNode.newConformanceChecker(hash -> engine.models().findByHash(hash));
         List<ConformanceFinding> findings = new ArrayList<>();
         long leaf = 0;
         while (leaf < size) {
@@ -134,10 +138,12 @@ public final class ConformanceCostBench {
         long heap = usedHeap();
         long wall = System.nanoTime();
         long start = cpuNanos();
-        try (Witness witness =
-                        Witness.open(directory.resolve("witness"), "bench.chancery/w", List.of(key), Clock.systemUTC());
+        try (Witness witness = Witness.open(
+                        directory.resolve("witness"), "bench.chancery/w", List.of(key), Clock.systemUTC());
                 ConformanceAttestor attestor = witness.createAttestor(
-                        ORIGIN, () -> EngineNode.newConformanceChecker(hash -> engine.models().findByHash(hash)))) {
+                        ORIGIN,
+                        () -> EngineNode.newConformanceChecker(
+                                hash -> engine.models().findByHash(hash)))) {
             attestor.attest(head, log);
             double seconds = (System.nanoTime() - wall) / 1e9;
             double busy = (cpuNanos() - start) / 1e9;

@@ -18,19 +18,20 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.cases.EngineBootstrap;
-import org.chancery.engine.gate.ProcessEngineConfigurer;
 import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.gate.ProcessEngineConfigurer;
 import org.chancery.engine.recovery.NodeDatabase;
 import org.chancery.engine.recovery.SchemaInstaller;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
-import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.rules.LegalClock;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /** One way to run the same services: with the commit gate, or directly on a database. All other code is the same. */
-public record EngineVariant(String name, CaseService cases, UserTaskService tasks, Runnable stop) implements AutoCloseable {
+public record EngineVariant(String name, CaseService cases, UserTaskService tasks, Runnable stop)
+        implements AutoCloseable {
 
     /** The system property with a run's start time, so that its processes agree on the time. */
     public static final String START_TIME_PROPERTY = "chancery.bench.begun";
@@ -45,7 +46,8 @@ public record EngineVariant(String name, CaseService cases, UserTaskService task
     private static final Clock CLOCK = Clock.offset(
             Clock.systemUTC(),
             Duration.between(
-                    Instant.parse(System.getProperty(START_TIME_PROPERTY, Instant.now().toString())),
+                    Instant.parse(System.getProperty(
+                            START_TIME_PROPERTY, Instant.now().toString())),
                     Instant.parse("2026-11-23T01:00:00Z")));
 
     /** The same pool size as a node. */
@@ -69,7 +71,8 @@ public record EngineVariant(String name, CaseService cases, UserTaskService task
     }
 
     /** @param unused would serve reads of the audit trail and conformance findings, which the workload never makes */
-    public static EngineVariant ungated(String name, EngineConfig.Database databaseConfig, Ledger unused, SubjectKeyStore keys)
+    public static EngineVariant ungated(
+            String name, EngineConfig.Database databaseConfig, Ledger unused, SubjectKeyStore keys)
             throws SQLException {
         TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         EngineConfig config = config(databaseConfig);
@@ -79,16 +82,17 @@ public record EngineVariant(String name, CaseService cases, UserTaskService task
             connection.commit();
         }
         EngineBootstrap casework = new EngineBootstrap(config, keys);
-        ProcessEngineConfigurationImpl settings =
-                ProcessEngineConfigurer.configure(name, database, CLOCK, List.of(casework.plugin()), Map.of(), Optional.empty());
+        ProcessEngineConfigurationImpl settings = ProcessEngineConfigurer.configure(
+                name, database, CLOCK, List.of(casework.plugin()), Map.of(), Optional.empty());
         settings.buildProcessEngine();
         EngineBootstrap.Components services =
                 casework.open(settings, unused, leaf -> Optional.empty(), of -> Optional.empty(), Optional::empty);
         services.deployServices().run();
-        return new EngineVariant(name, services.services().cases(), services.services().tasks(), () -> {
-            settings.getProcessEngine().close();
-            database.close();
-        });
+        return new EngineVariant(
+                name, services.services().cases(), services.services().tasks(), () -> {
+                    settings.getProcessEngine().close();
+                    database.close();
+                });
     }
 
     /**

@@ -20,10 +20,13 @@ public final class RecordSizeBench {
     public static void run(String[] arguments) throws Exception {
         int count = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 20;
         Path directory = Files.createTempDirectory("chancery-bench-records");
-        try (LedgerNode ledgerNode =
-                        LedgerNode.start(LedgerNodeConfig.singleMachine("bench.chancery/records", directory.resolve("ledger")));
-                EngineVariant gated =
-                        EngineVariant.gated(directory.resolve("gated"), ledgerNode.ledger(), ledgerNode.subjectKeys(), CommitFailpoints.NONE)) {
+        try (LedgerNode ledgerNode = LedgerNode.start(
+                        LedgerNodeConfig.singleMachine("bench.chancery/records", directory.resolve("ledger")));
+                EngineVariant gated = EngineVariant.gated(
+                        directory.resolve("gated"),
+                        ledgerNode.ledger(),
+                        ledgerNode.subjectKeys(),
+                        CommitFailpoints.NONE)) {
             RegistrationWorkload load = new RegistrationWorkload(gated.cases(), gated.tasks());
             long last = 0;
             for (int serial = 0; serial < count; serial++) {
@@ -33,8 +36,9 @@ public final class RecordSizeBench {
             RecordSizeReport.of(ledgerNode.ledger(), 0).print();
             if (arguments.length > 1) {
                 StringBuilder parts = new StringBuilder();
-                for (Leaf leaf :
-                        ledgerNode.ledger().leaves(last, ledgerNode.ledger().head().size())) {
+                for (Leaf leaf : ledgerNode
+                        .ledger()
+                        .leaves(last, ledgerNode.ledger().head().size())) {
                     parts.append(new String(leaf.publicPart(), StandardCharsets.UTF_8))
                             .append('\n');
                 }

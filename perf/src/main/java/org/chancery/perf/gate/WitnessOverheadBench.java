@@ -44,15 +44,16 @@ public final class WitnessOverheadBench {
     }
 
     private static LedgerNode startLedger(Path directory, int witnesses) {
-        return LedgerNode.start(
-                new LedgerNodeConfig("bench.chancery/witnesses", directory, List.of(0, 0, 0), APPEND_TIMEOUT, witnesses));
+        return LedgerNode.start(new LedgerNodeConfig(
+                "bench.chancery/witnesses", directory, List.of(0, 0, 0), APPEND_TIMEOUT, witnesses));
     }
 
     private static EngineVariant variant(String name, Path directory, LedgerNode ledgerNode) {
         return EngineVariant.gated(name, directory, ledgerNode.ledger(), ledgerNode.subjectKeys());
     }
 
-    private void measure(EngineVariant on, EngineVariant off, Ledger witnessed) throws InterruptedException, ExecutionException {
+    private void measure(EngineVariant on, EngineVariant off, Ledger witnessed)
+            throws InterruptedException, ExecutionException {
         double[] ratios = new double[rounds];
         double[] caughtUp = new double[rounds];
         double[] behind = new double[rounds];
@@ -89,7 +90,8 @@ public final class WitnessOverheadBench {
                 caughtUp[round - 1] = seconds;
             }
         }
-        System.out.printf("cosigned and judged ÷ no witness: median ratio %s; the aim is 0.85%n", SampleSummary.of(ratios));
+        System.out.printf(
+                "cosigned and judged ÷ no witness: median ratio %s; the aim is 0.85%n", SampleSummary.of(ratios));
         System.out.printf(
                 "judges behind at the end of a block: %s records, caught up in %s s%n",
                 SampleSummary.of(behind), SampleSummary.of(caughtUp));

@@ -66,12 +66,15 @@ public record CaseTaskModel() implements SequentialModel<CaseTaskModel.State, Ca
         if (call.action() == Action.APPLY) {
             return submit(state, response);
         }
-        boolean allowed = !state.done() && (state.clerk().isEmpty() || state.clerk().equals(call.clerk()));
+        boolean allowed =
+                !state.done() && (state.clerk().isEmpty() || state.clerk().equals(call.clerk()));
         if (call.action() == Action.LOOK || !allowed) {
             return expect(state.describe(), response, state);
         }
         return expect(
-                OK, response, state.with(call.action() == Action.RELEASE ? "" : call.clerk(), call.action() == Action.COMPLETE));
+                OK,
+                response,
+                state.with(call.action() == Action.RELEASE ? "" : call.clerk(), call.action() == Action.COMPLETE));
     }
 
     private static Optional<State> submit(State state, Optional<String> number) {

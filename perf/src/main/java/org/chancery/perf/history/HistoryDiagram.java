@@ -31,7 +31,8 @@ public record HistoryDiagram(
         for (String line : lines) {
             Matcher header = HEADER.matcher(line);
             if (header.matches()) {
-                all.add(new HistoryDiagram(header.group(1), header.group(2) == null, header.group(3), new ArrayList<>()));
+                all.add(new HistoryDiagram(
+                        header.group(1), header.group(2) == null, header.group(3), new ArrayList<>()));
             } else if (!line.isBlank() && !line.startsWith("#")) {
                 all.getLast().operations.addAll(parseClientLine(line));
             }

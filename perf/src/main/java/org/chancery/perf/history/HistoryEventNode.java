@@ -20,7 +20,8 @@ final class HistoryEventNode<C, A> {
     HistoryEventNode<C, A> next;
     private HistoryEventNode<C, A> previous;
 
-    private HistoryEventNode(int index, HistoryOperation<C, A> operation, HistoryEventNode<C, A> response, boolean call, long at) {
+    private HistoryEventNode(
+            int index, HistoryOperation<C, A> operation, HistoryEventNode<C, A> response, boolean call, long at) {
         this.index = index;
         this.operation = operation;
         this.response = response;
@@ -40,8 +41,8 @@ final class HistoryEventNode<C, A> {
             }
             nodes.add(new HistoryEventNode<>(i, operation, response, true, operation.invokedAt()));
         }
-        nodes.sort(
-                Comparator.comparingLong((HistoryEventNode<C, A> node) -> node.at).thenComparing(node -> !node.call));
+        nodes.sort(Comparator.comparingLong((HistoryEventNode<C, A> node) -> node.at)
+                .thenComparing(node -> !node.call));
         HistoryEventNode<C, A> head = new HistoryEventNode<>(-1, null, null, true, Long.MIN_VALUE);
         HistoryEventNode<C, A> last = head;
         for (HistoryEventNode<C, A> node : nodes) {

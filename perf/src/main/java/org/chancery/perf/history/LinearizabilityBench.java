@@ -68,7 +68,8 @@ public final class LinearizabilityBench {
         };
     }
 
-    private static <S, C> Verdict check(SequentialModel<S, C, String> model, HistoryDiagram diagram, Function<String, C> callParser) {
+    private static <S, C> Verdict check(
+            SequentialModel<S, C, String> model, HistoryDiagram diagram, Function<String, C> callParser) {
         return LinearizabilityChecker.check(
                         model,
                         diagram.operations().stream()
@@ -100,7 +101,8 @@ public final class LinearizabilityBench {
             return;
         }
         Verdict verdict = histories.values().stream()
-                .map(history -> LinearizabilityChecker.check(new RegisterModel(), history).verdict())
+                .map(history -> LinearizabilityChecker.check(new RegisterModel(), history)
+                        .verdict())
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         print(

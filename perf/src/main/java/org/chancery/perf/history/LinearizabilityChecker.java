@@ -42,7 +42,8 @@ public final class LinearizabilityChecker<S, C, A> {
      * @param longest the longest partial order that ended at an operation that could not be placed
      * @param stuckAt that operation
      */
-    public record Result<C, A>(Verdict verdict, List<HistoryOperation<C, A>> longest, Optional<HistoryOperation<C, A>> stuckAt) {}
+    public record Result<C, A>(
+            Verdict verdict, List<HistoryOperation<C, A>> longest, Optional<HistoryOperation<C, A>> stuckAt) {}
 
     private record SearchState<S>(BitSet linearized, S state) {}
 
@@ -51,8 +52,9 @@ public final class LinearizabilityChecker<S, C, A> {
     private LinearizabilityChecker(SequentialModel<S, C, A> model, List<HistoryOperation<C, A>> history) {
         this.model = model;
         this.head = HistoryEventNode.link(history);
-        this.responsesLeft =
-                (int) history.stream().filter(operation -> operation.response().isPresent()).count();
+        this.responsesLeft = (int) history.stream()
+                .filter(operation -> operation.response().isPresent())
+                .count();
     }
 
     public static <S, C, A> Result<C, A> check(SequentialModel<S, C, A> model, List<HistoryOperation<C, A>> history) {

@@ -41,7 +41,8 @@ final class DelayedLink implements AutoCloseable {
             }
             TimeUnit.MILLISECONDS.sleep(10);
         }
-        filter = start(commandPrefix, log, "wirefilter", "-v", socket + ":tap://b" + host, "-d", String.valueOf(millis));
+        filter =
+                start(commandPrefix, log, "wirefilter", "-v", socket + ":tap://b" + host, "-d", String.valueOf(millis));
         ip("link set a" + host + " master d" + host);
         ip("link set b" + host + " master br0");
         ip("link set h" + host + " master d" + host);

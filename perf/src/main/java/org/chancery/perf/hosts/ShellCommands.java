@@ -10,7 +10,8 @@ final class ShellCommands {
 
     /** @throws IOException if the command fails; the message includes its output */
     static String run(String... arguments) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(arguments).redirectErrorStream(true).start();
+        Process process =
+                new ProcessBuilder(arguments).redirectErrorStream(true).start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         int status = process.waitFor();

@@ -19,7 +19,8 @@ public final class VirtualDisk implements AutoCloseable {
     public VirtualDisk(Path image, Path mountPoint, int megabytes) throws IOException, InterruptedException {
         this.mountPoint = mountPoint;
         this.ballast = mountPoint.resolve("ballast");
-        this.throttleGroup = BLKIO_CGROUPS.resolve("chancery-" + ProcessHandle.current().pid() + "-" + mountPoint.getFileName());
+        this.throttleGroup =
+                BLKIO_CGROUPS.resolve("chancery-" + ProcessHandle.current().pid() + "-" + mountPoint.getFileName());
         Files.createDirectories(mountPoint);
         ShellCommands.run("truncate", "-s", megabytes + "m", image.toString());
         ShellCommands.run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());

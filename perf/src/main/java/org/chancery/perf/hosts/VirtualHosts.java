@@ -38,7 +38,8 @@ public final class VirtualHosts implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(shutdownHook);
         try {
             for (int host = 0; host < count; host++) {
-                disks.add(new VirtualDisk(directory.resolve("disk-" + host), directory.resolve("host-" + host), DISK_MEGABYTES));
+                disks.add(new VirtualDisk(
+                        directory.resolve("disk-" + host), directory.resolve("host-" + host), DISK_MEGABYTES));
                 clocks.add(new VirtualHostClock(directory.resolve("clock-" + host)));
             }
         } catch (IOException | InterruptedException | RuntimeException e) {

@@ -49,8 +49,8 @@ public final class VirtualNetwork implements AutoCloseable {
             ShellCommands.runLine("ip -n " + name + "s link set br0 up");
             for (int host = 0; host < hosts; host++) {
                 createNamespace("" + host);
-                ShellCommands.runLine("ip link add eth0 netns " + name + host + " type veth peer name h" + host + " netns " + name
-                        + "s");
+                ShellCommands.runLine("ip link add eth0 netns " + name + host + " type veth peer name h" + host
+                        + " netns " + name + "s");
                 ShellCommands.runLine("ip -n " + name + "s link set h" + host + " master br0 up");
                 ShellCommands.runLine("ip -n " + name + host + " addr add " + address(host) + "/24 dev eth0");
                 ShellCommands.runLine("ip -n " + name + host + " link set eth0 up");
@@ -136,7 +136,10 @@ public final class VirtualNetwork implements AutoCloseable {
                     .toList();
             all.forEach(ProcessHandle::destroyForcibly);
             CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new))
-                    .completeOnTimeout(null, EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS) // an orphaned database server may never be reaped
+                    .completeOnTimeout(
+                            null,
+                            EXIT_TIMEOUT_SECONDS,
+                            TimeUnit.SECONDS) // an orphaned database server may never be reaped
                     .join();
         }
     }

@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineNode;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.perf.gate.RegistrationWorkload;
 import org.chancery.perf.inbox.CaseRowTemplate.Row;
@@ -73,7 +73,8 @@ final class BulkCaseLoader {
     void loadOpenTasks(int tasks) {
         Map<String, Object> form = new HashMap<>(PermitServiceFixture.values(0));
         form.put("citizen", PermitServiceFixture.citizen(0));
-        String number = RETRY.call(() -> engine.cases().start(PermitServiceFixture.FOUNDER, "permit", form, "template"));
+        String number =
+                RETRY.call(() -> engine.cases().start(PermitServiceFixture.FOUNDER, "permit", form, "template"));
         CaseRowTemplate template = transactions.run(connection -> new CaseRowTemplate(connection, number));
         inBatches(template, tasks, batch -> {
             Map<String, byte[]> subjectKeys =
@@ -88,7 +89,12 @@ final class BulkCaseLoader {
                 for (long serial : batch) {
                     String person = template.applicant(serial);
                     new PersonalFieldRepository(connection, keys)
-                            .put(template.number(serial), "citizen", person, subjectKeys.get(person), PermitServiceFixture.citizen(serial));
+                            .put(
+                                    template.number(serial),
+                                    "citizen",
+                                    person,
+                                    subjectKeys.get(person),
+                                    PermitServiceFixture.citizen(serial));
                 }
                 return batch;
             });

@@ -60,10 +60,12 @@ final class CaseRowTemplate {
                     source.rootId()));
         }
         Map<String, String> ids = new HashMap<>();
-        UnaryOperator<String> newId = old -> "0" + SERIAL_PLACEHOLDER + "-%04x-4000-8000-%012x".formatted(tag(), ids.size());
+        UnaryOperator<String> newId =
+                old -> "0" + SERIAL_PLACEHOLDER + "-%04x-4000-8000-%012x".formatted(tag(), ids.size());
         rows.forEach(row -> row.cells().forEach((column, value) -> {
             if (value instanceof String text && !column.contains("DEF")) {
-                String renamed = text.replace(number, number + "-" + SERIAL_PLACEHOLDER).replace(source.applicant(), person(SERIAL_PLACEHOLDER));
+                String renamed = text.replace(number, number + "-" + SERIAL_PLACEHOLDER)
+                        .replace(source.applicant(), person(SERIAL_PLACEHOLDER));
                 String pattern = column.equals("IDEMPOTENCY_KEY_")
                         ? number + "-" + SERIAL_PLACEHOLDER
                         : ID.matcher(renamed).replaceAll(id -> ids.computeIfAbsent(id.group(), newId));

@@ -102,13 +102,17 @@ final class GatlingBrowserSteps {
         return sendWithRetry(
                 name,
                 session -> event(
-                        lastResponse(session).requireNode("tag", "chancery-form"), "form-submit", detail.formatted(UUID.randomUUID())),
+                        lastResponse(session).requireNode("tag", "chancery-form"),
+                        "form-submit",
+                        detail.formatted(UUID.randomUUID())),
                 check);
     }
 
     /** Sends an event, retrying after a second if the console asks for it. The time includes all attempts and waits. */
-    private static ChainBuilder sendWithRetry(String name, Function<Session, String> event, BiConsumer<UidlResponse, Session> check) {
-        BiPredicate<UidlResponse, Session> shouldRetry = (page, session) -> page.isRetryRequested() && session.getInt("attempt") < MAX_ATTEMPTS;
+    private static ChainBuilder sendWithRetry(
+            String name, Function<Session, String> event, BiConsumer<UidlResponse, Session> check) {
+        BiPredicate<UidlResponse, Session> shouldRetry =
+                (page, session) -> page.isRetryRequested() && session.getInt("attempt") < MAX_ATTEMPTS;
         ChainBuilder attempt = exec(
                 exec(session -> session.set("attempt", session.getInt("attempt") + 1)),
                 send(name, session -> session.getString("act"), (page, session) -> {
@@ -123,7 +127,8 @@ final class GatlingBrowserSteps {
                         .on(pause(1), exec(session -> session.set(ELAPSED, session.getInt(ELAPSED) + 1_000)), attempt));
     }
 
-    private static ChainBuilder send(String name, Function<Session, String> event, BiConsumer<UidlResponse, Session> check) {
+    private static ChainBuilder send(
+            String name, Function<Session, String> event, BiConsumer<UidlResponse, Session> check) {
         HttpRequestActionBuilder request = post(name, event)
                 .check(bodyString()
                         .transformWithSession((body, session) -> {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.chancery.perf.MachineInfo;
 import org.chancery.perf.BenchArguments;
+import org.chancery.perf.MachineInfo;
 import org.chancery.perf.cluster.ApplicationNodeLauncher;
 import org.chancery.perf.faults.ChildJvms;
 
@@ -33,8 +33,9 @@ public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
     /** Runs the benchmark. Exits with status 2 if the arguments are invalid. */
     public static void run(String[] arguments) throws Exception {
         boolean keepDirectory = arguments.length == NUMERIC_ARGUMENTS + 1;
-        String[] numbers =
-                Stream.of(arguments).limit(keepDirectory ? NUMERIC_ARGUMENTS : arguments.length).toArray(String[]::new);
+        String[] numbers = Stream.of(arguments)
+                .limit(keepDirectory ? NUMERIC_ARGUMENTS : arguments.length)
+                .toArray(String[]::new);
         List<Integer> sizes = BenchArguments.parse(USAGE, numbers, 100_000, 1_000_000, 180);
         int minOpen = OPEN_PER_SECOND * (sizes.get(2) + PermitServiceFixture.CLERKS);
         if (sizes.get(0) < minOpen) {
@@ -78,15 +79,16 @@ public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
                 if (!passed) {
                     throw new IOException("not all answers were right:\n" + Files.readString(output));
                 }
-                double busy =
-                        (double) console.cpuTime().minus(untilReady).toNanos() / (System.nanoTime() - ready);
+                double busy = (double) console.cpuTime().minus(untilReady).toNanos() / (System.nanoTime() - ready);
                 out.accept(String.format(
                         Locale.ROOT,
                         "The node: %.1f processors busy; heap after a full collection %d MB, of %d allowed; resident at most %s",
                         busy,
                         console.heapMegabytes(),
                         ConsoleProcess.HEAP_MEGABYTES,
-                        console.peakResidentMegabytes().map(peak -> peak + " MB").orElse("is not known here")));
+                        console.peakResidentMegabytes()
+                                .map(peak -> peak + " MB")
+                                .orElse("is not known here")));
             } finally {
                 gatling.destroyForcibly();
             }

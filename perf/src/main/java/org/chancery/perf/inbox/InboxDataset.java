@@ -56,12 +56,14 @@ record InboxDataset(Path data, int open, int closed) {
                     () -> loader.loadClosedTasks(closed), Thread.ofPlatform().daemon()::start);
             loader.loadOpenTasks(open);
             closedTasks.join();
-            System.out.printf(Locale.ROOT, "%,d open and %,d closed tasks: %.0f s%n", open, closed, secondsSince(start));
+            System.out.printf(
+                    Locale.ROOT, "%,d open and %,d closed tasks: %.0f s%n", open, closed, secondsSince(start));
             IntegrityService.Status status = engine.integrity().check(INTEGRITY_CHECK_TIMEOUT);
             if (status.checked().isEmpty() || !status.isConsistent()) {
                 throw new IOException("the database in " + data + " is not what its ledger says: " + status);
             }
-            System.out.printf(Locale.ROOT, "%,d rows are what the ledger says: %.0f s%n", status.rows(), secondsSince(start));
+            System.out.printf(
+                    Locale.ROOT, "%,d rows are what the ledger says: %.0f s%n", status.rows(), secondsSince(start));
         }
         ClerkAccounts.write(data);
         Files.createFile(completeMarker);

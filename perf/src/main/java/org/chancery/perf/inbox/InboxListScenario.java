@@ -25,7 +25,8 @@ record InboxListScenario(String name, LongFunction<String> query, String linkId,
     }
 
     static final InboxListScenario TO_DO = new InboxListScenario("to do", any -> "", "list-TO_DO", Expectation.SOME);
-    static final InboxListScenario ALL = new InboxListScenario("my groups", any -> "show=groups", "list-GROUPS", Expectation.SOME);
+    static final InboxListScenario ALL =
+            new InboxListScenario("my groups", any -> "show=groups", "list-GROUPS", Expectation.SOME);
     static final InboxListScenario PERSON = search("person", PermitServiceFixture::citizen, Expectation.THE_CASE);
 
     /** The lists other than {@link #TO_DO}, from which clerks take their tasks. */
@@ -36,7 +37,11 @@ record InboxListScenario(String name, LongFunction<String> query, String linkId,
                     serial -> "show=mine&when=overdue&in=" + PermitServiceFixture.district(serial),
                     "list-MINE_OVERDUE",
                     Expectation.ANY),
-            new InboxListScenario("at risk, by title", any -> "show=groups&when=at-risk&sort=-title", "list-AT_RISK", Expectation.ANY),
+            new InboxListScenario(
+                    "at risk, by title",
+                    any -> "show=groups&when=at-risk&sort=-title",
+                    "list-AT_RISK",
+                    Expectation.ANY),
             new InboxListScenario(
                     "filter and sort by case data",
                     any -> "show=groups&service=permit&step=check&at-least.capital=1000&sort=-column.capital",
@@ -67,7 +72,8 @@ record InboxListScenario(String name, LongFunction<String> query, String linkId,
         int count = page.count(page.requireNode("id", linkId));
         List<String> rows = page.rows();
         // Each other clerk may have claimed a task between the row query and the count query.
-        if (rows.size() < Math.min(PAGE_SIZE, count) || rows.size() > Math.min(PAGE_SIZE, count + PermitServiceFixture.CLERKS)) {
+        if (rows.size() < Math.min(PAGE_SIZE, count)
+                || rows.size() > Math.min(PAGE_SIZE, count + PermitServiceFixture.CLERKS)) {
             throw new IllegalStateException(name + ": " + rows.size() + " rows of " + count);
         }
         String company = PermitServiceFixture.values(serial).get("company");

@@ -88,9 +88,10 @@ public final class InboxSimulation extends Simulation {
 
     private PopulationBuilder clerks() {
         ChainBuilder toDo = timed(InboxListScenario.TO_DO);
-        ChainBuilder other =
-                roundRobinSwitch().on(InboxListScenario.OTHERS.stream().map(this::timed).toList());
-        ChainBuilder next = GatlingBrowserSteps.click("next task", "inbox-next", (page, session) -> page.requireNode("id", "inbox-why"));
+        ChainBuilder other = roundRobinSwitch()
+                .on(InboxListScenario.OTHERS.stream().map(this::timed).toList());
+        ChainBuilder next = GatlingBrowserSteps.click(
+                "next task", "inbox-next", (page, session) -> page.requireNode("id", "inbox-why"));
         ChainBuilder complete = GatlingBrowserSteps.submit("complete", (page, session) -> {
             InboxListScenario.TO_DO.check(page, 0);
             completed.incrementAndGet();
@@ -98,19 +99,25 @@ public final class InboxSimulation extends Simulation {
         return scenario("clerks")
                 .exec(GatlingBrowserSteps.logIn(any -> PermitServiceFixture.clerk(arrived.getAndIncrement())))
                 .during(Duration.ofSeconds(Integer.getInteger(SECONDS_PROPERTY)), false)
-                .on(other, toDo, timed(next, actions, "next task, claimed and shown"), timed(complete, actions, "completion"))
+                .on(
+                        other,
+                        toDo,
+                        timed(next, actions, "next task, claimed and shown"),
+                        timed(complete, actions, "completion"))
                 .exec(GatlingBrowserSteps.unload())
                 .injectOpen(rampUsers(PermitServiceFixture.CLERKS).during(PAUSE.multipliedBy(4)));
     }
 
     private PopulationBuilder finalCount() {
         return scenario("last count")
-                .exec(GatlingBrowserSteps.logIn(any -> PermitServiceFixture.clerk(0)), load(InboxListScenario.ALL, count -> {
-                    finalCount.set(count);
-                    if (count != initialCount.get() - completed.get()) {
-                        throw new IllegalStateException("the count is not less by what was completed");
-                    }
-                }))
+                .exec(
+                        GatlingBrowserSteps.logIn(any -> PermitServiceFixture.clerk(0)),
+                        load(InboxListScenario.ALL, count -> {
+                            finalCount.set(count);
+                            if (count != initialCount.get() - completed.get()) {
+                                throw new IllegalStateException("the count is not less by what was completed");
+                            }
+                        }))
                 .injectOpen(atOnceUsers(1));
     }
 
@@ -170,8 +177,8 @@ public final class InboxSimulation extends Simulation {
         lines.add(format(
                 "As soon as it is ready: the first list %.1f s, the first search %.1f s",
                 firstList.get() / 1e3, firstSearch.get() / 1e3));
-        lines.add(
-                format("%-32s %7s %9s %9s %s", "first page with counts", "times", "median ms", "p95 ms", "after 1 min"));
+        lines.add(format(
+                "%-32s %7s %9s %9s %s", "first page with counts", "times", "median ms", "p95 ms", "after 1 min"));
         for (Map<String, Times> table : List.of(lists, actions)) {
             table.forEach((name, times) -> lines.add(format(
                     "%-32s %7d %9.0f %9.0f %11.0f",
@@ -181,8 +188,9 @@ public final class InboxSimulation extends Simulation {
                     times.all().percentile(0.95),
                     times.warm().percentile(0.95))));
         }
-        lines.add(
-                format("Listed: %,d at first, %,d at last; %,d completed", initialCount.get(), finalCount.get(), completed.get()));
+        lines.add(format(
+                "Listed: %,d at first, %,d at last; %,d completed",
+                initialCount.get(), finalCount.get(), completed.get()));
         lines.add(format(
                 "The slowest list: p95 %.0f ms, after the first minute %.0f ms; the aim is %d",
                 slowestP95(Times::all), slowestP95(Times::warm), TARGET_MILLIS));

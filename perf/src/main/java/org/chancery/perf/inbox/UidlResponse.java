@@ -75,7 +75,8 @@ final class UidlResponse {
      */
     boolean isRetryRequested() {
         return values.values().stream()
-                .anyMatch(node -> RETRY_MESSAGE.matcher(node.getOrDefault("text", "")).find());
+                .anyMatch(node ->
+                        RETRY_MESSAGE.matcher(node.getOrDefault("text", "")).find());
     }
 
     /** Returns the page's error messages. */

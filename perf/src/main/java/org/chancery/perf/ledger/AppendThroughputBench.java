@@ -102,8 +102,8 @@ final class AppendThroughputBench {
     }
 
     private void report(int outstanding, Map<String, List<Double>> rates) {
-        rates.forEach((name, rate) ->
-                System.out.printf("%3d outstanding: %-24s %s /s%n", outstanding, name, SampleSummary.of(toArray(rate))));
+        rates.forEach((name, rate) -> System.out.printf(
+                "%3d outstanding: %-24s %s /s%n", outstanding, name, SampleSummary.of(toArray(rate))));
         if (rates.size() > 1) {
             System.out.printf(
                     "%3d outstanding: ours ÷ etcd (its best connections, pair by pair): %s%n",

@@ -37,7 +37,8 @@ final class EtcdCluster implements AutoCloseable {
 
     /** Returns the configured executable, or the one on the search path. */
     static Optional<Path> findExecutable(Optional<Path> configured) {
-        return configured.or(() -> Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+        return configured
+                .or(() -> Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                         .map(directory -> Path.of(directory, "etcd"))
                         .filter(Files::isExecutable)
                         .findFirst())

@@ -113,23 +113,24 @@ final class EtcdTarget implements AppendTarget, AutoCloseable {
     private void put(Semaphore permits, LatencyHistogram latencies, AtomicReference<Optional<Throwable>> failed) {
         ManagedChannel channel = channels.get(Math.floorMod(next.getAndIncrement(), channels.size()));
         long sentAt = System.nanoTime();
-        ClientCalls.asyncUnaryCall(channel.newCall(PUT, CallOptions.DEFAULT), createRequest(), new StreamObserver<byte[]>() {
-            @Override
-            public void onNext(byte[] response) {
-                latencies.record(System.nanoTime() - sentAt);
-            }
+        ClientCalls.asyncUnaryCall(
+                channel.newCall(PUT, CallOptions.DEFAULT), createRequest(), new StreamObserver<byte[]>() {
+                    @Override
+                    public void onNext(byte[] response) {
+                        latencies.record(System.nanoTime() - sentAt);
+                    }
 
-            @Override
-            public void onError(Throwable e) {
-                failed.compareAndSet(Optional.empty(), Optional.of(e));
-                permits.release();
-            }
+                    @Override
+                    public void onError(Throwable e) {
+                        failed.compareAndSet(Optional.empty(), Optional.of(e));
+                        permits.release();
+                    }
 
-            @Override
-            public void onCompleted() {
-                permits.release();
-            }
-        });
+                    @Override
+                    public void onCompleted() {
+                        permits.release();
+                    }
+                });
     }
 
     /** Encodes {@code message PutRequest { bytes key = 1; bytes value = 2; }} with a new key each time, as in a log. */

@@ -36,8 +36,10 @@ public final class LedgerBench {
                     case SIDE -> new SideLedgerBench(options, directory.resolve("side")).run();
                     case VERIFY -> new ReceiptVerificationBench(directory.resolve("verify")).run();
                     case JUDGES ->
-                        ConformanceCostBench.run(directory.resolve("judges"), options.leaves().getFirst());
-                    case WITNESSES -> WitnessOverheadBench.run(directory.resolve("witnesses"), options.seconds(), options.rounds());
+                        ConformanceCostBench.run(
+                                directory.resolve("judges"), options.leaves().getFirst());
+                    case WITNESSES ->
+                        WitnessOverheadBench.run(directory.resolve("witnesses"), options.seconds(), options.rounds());
                 }
             }
         } finally {

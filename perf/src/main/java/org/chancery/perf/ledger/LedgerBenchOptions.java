@@ -103,11 +103,14 @@ record LedgerBenchOptions(
                         directory,
                         etcd);
             case "seconds" ->
-                new LedgerBenchOptions(parts, outstanding, parsePositive(value), rounds, bytes, leaves, directory, etcd);
+                new LedgerBenchOptions(
+                        parts, outstanding, parsePositive(value), rounds, bytes, leaves, directory, etcd);
             case "rounds" ->
-                new LedgerBenchOptions(parts, outstanding, seconds, parsePositive(value), bytes, leaves, directory, etcd);
+                new LedgerBenchOptions(
+                        parts, outstanding, seconds, parsePositive(value), bytes, leaves, directory, etcd);
             case "bytes" ->
-                new LedgerBenchOptions(parts, outstanding, seconds, rounds, parsePositive(value), leaves, directory, etcd);
+                new LedgerBenchOptions(
+                        parts, outstanding, seconds, rounds, parsePositive(value), leaves, directory, etcd);
             case "leaves" ->
                 new LedgerBenchOptions(
                         parts,

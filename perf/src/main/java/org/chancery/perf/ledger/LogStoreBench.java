@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
-import org.chancery.ledger.verify.MerkleProofVerifier;
 import org.chancery.ledger.verify.MerkleHasher;
+import org.chancery.ledger.verify.MerkleProofVerifier;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.SampleSummary;
 
@@ -169,7 +169,8 @@ final class LogStoreBench {
         long start = System.nanoTime();
         List<Hash> proof = store.inclusionProof(index, head.size());
         latencies.record(System.nanoTime() - start);
-        requireVerified(MerkleProofVerifier.verifyInclusion(index, new Hash(MerkleHasher.leaf(publicPart(index))), proof, head));
+        requireVerified(MerkleProofVerifier.verifyInclusion(
+                index, new Hash(MerkleHasher.leaf(publicPart(index))), proof, head));
         return proof.size();
     }
 

@@ -15,8 +15,8 @@ import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.ledger.verify.WitnessPolicy;
@@ -50,15 +50,17 @@ final class ReceiptVerificationBench {
                 Locale.ROOT,
                 "VERIFY a receipt of %d bytes, two witnesses asked for by policy: checked in %.3f ms (99 %% within %.3f)%n",
                 file.length,
-                timeVerification(new ReceiptVerifier(List.of(key), policy), file).percentile(0.5),
-                timeVerification(new ReceiptVerifier(List.of(key), policy), file).percentile(0.99));
+                timeVerification(new ReceiptVerifier(List.of(key), policy), file)
+                        .percentile(0.5),
+                timeVerification(new ReceiptVerifier(List.of(key), policy), file)
+                        .percentile(0.99));
         timeCommands(receipt);
         LedgerBench.delete(directory);
     }
 
     private static Receipt createReceipt(Ledger ledger) {
-        AppendResult committed =
-                ledger.append(LedgerTarget.randomEntry(1024), ledger.writableTerm().orElseThrow());
+        AppendResult committed = ledger.append(
+                LedgerTarget.randomEntry(1024), ledger.writableTerm().orElseThrow());
         ledger.witnesses().awaitCosigned(committed.index() + 1, TIMEOUT).orElseThrow();
         return ledger.receipt(committed.index());
     }
@@ -93,7 +95,8 @@ final class ReceiptVerificationBench {
                 "-cp",
                 classes.toString(),
                 VerifyCommand.class.getName());
-        System.out.println("  java -cp " + classes.getFileName() + " VerifyCommand: " + timeCommand(java, options) + " ms");
+        System.out.println(
+                "  java -cp " + classes.getFileName() + " VerifyCommand: " + timeCommand(java, options) + " ms");
         Optional<Path> script = findScript();
         if (script.isPresent()) {
             System.out.println(
@@ -113,7 +116,8 @@ final class ReceiptVerificationBench {
                 .filter(Files::isExecutable);
     }
 
-    private static SampleSummary timeCommand(List<String> command, List<String> options) throws IOException, InterruptedException {
+    private static SampleSummary timeCommand(List<String> command, List<String> options)
+            throws IOException, InterruptedException {
         double[] millis = new double[COMMANDS];
         List<String> commandLine = java.util.stream.Stream.concat(command.stream(), options.stream())
                 .toList();

@@ -9,8 +9,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.SideLedgerService;
@@ -34,7 +34,8 @@ final class SideLedgerBench {
     }
 
     void run() throws Exception {
-        try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("bench.example/main", directory))) {
+        try (LedgerNode ledgerNode =
+                LedgerNode.start(LedgerNodeConfig.singleMachine("bench.example/main", directory))) {
             Ledger main = ledgerNode.ledger();
             await(() -> main.writableTerm().isPresent());
             main.append(addSideLedgerEntry(main), main.writableTerm().orElseThrow());

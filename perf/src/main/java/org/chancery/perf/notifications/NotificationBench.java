@@ -24,10 +24,10 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.fixtures.RetryingClient;
-import org.chancery.perf.LatencyHistogram;
-import org.chancery.perf.MachineInfo;
 import org.chancery.perf.BenchArguments;
 import org.chancery.perf.EmbeddedApplication;
+import org.chancery.perf.LatencyHistogram;
+import org.chancery.perf.MachineInfo;
 import org.chancery.perf.gate.RegistrationWorkload;
 
 /**
@@ -74,7 +74,8 @@ public final class NotificationBench {
         }
     }
 
-    private static EmbeddedApplication startApplication(Path directory, int mailPort) throws ReflectiveOperationException {
+    private static EmbeddedApplication startApplication(Path directory, int mailPort)
+            throws ReflectiveOperationException {
         return EmbeddedApplication.start(
                 directory.resolve("data"),
                 "--chancery.mail.host=127.0.0.1",
@@ -101,7 +102,8 @@ public final class NotificationBench {
         load = new RegistrationWorkload(engine.cases(), engine.tasks());
         for (int client = 0; client < APPLICANTS; client++) {
             Actor applicant = RegistrationWorkload.founder(client);
-            NotificationService.Contact contact = new NotificationService.Contact("mail", client + "@example.org", "en");
+            NotificationService.Contact contact =
+                    new NotificationService.Contact("mail", client + "@example.org", "en");
             load.submit(client, serial.incrementAndGet());
             RETRY.run(() -> notifications.requestVerification(applicant, contact));
             String code = codes.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -146,7 +148,8 @@ public final class NotificationBench {
     }
 
     private void awaitMail(Submission submission, LatencyHistogram sent) throws Exception {
-        sent.record(Math.max(0, mailOf(submission.number()).get(TIMEOUT_SECONDS, TimeUnit.SECONDS) - submission.nanos()));
+        sent.record(
+                Math.max(0, mailOf(submission.number()).get(TIMEOUT_SECONDS, TimeUnit.SECONDS) - submission.nanos()));
     }
 
     private static void report(String label, LatencyHistogram listed, LatencyHistogram sent) {

@@ -22,8 +22,8 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.perf.MachineInfo;
-import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.evl.ServiceRatingBundle;
 import org.chancery.rules.LegalClock;
 
@@ -76,7 +76,10 @@ public final class ScenariosBench {
             String changed = files.texts().get("est.bpmn") + "<!-- " + round + " -->";
             return time(scenarios, files.with(Map.of("est.bpmn", changed)), LONGEST);
         });
-        report("all of P01", ROUNDS, round -> time(scenarios, files, files.texts().keySet()));
+        report(
+                "all of P01",
+                ROUNDS,
+                round -> time(scenarios, files, files.texts().keySet()));
     }
 
     private static long time(ScenarioService scenarios, ModelFiles files, Set<String> selected) {

@@ -13,7 +13,8 @@ class AlertsBenchTest {
         AlertScorecard score = AlertsBench.run(1, 1, 237).score();
         score.print(System.out);
         assertThat(score.scores()).allMatch(line -> line.episodes() > 0 && line.correct() > 0);
-        assertThat(score.missed()).doesNotContainKeys(EpisodeKind.JAM, EpisodeKind.SMOG, EpisodeKind.LAMP_FAILS, EpisodeKind.DEVICE_DIES);
+        assertThat(score.missed())
+                .doesNotContainKeys(EpisodeKind.JAM, EpisodeKind.SMOG, EpisodeKind.LAMP_FAILS, EpisodeKind.DEVICE_DIES);
         assertThat(score.falsePositives().keySet())
                 .filteredOn(what -> what.startsWith("congestion") || what.startsWith("pollution"))
                 .isSubsetOf("congestion for all three spoofed");
@@ -30,7 +31,8 @@ class AlertsBenchTest {
         score.record(270, List.of(alert("congestion", "east")));
         score.record(900, List.of());
         score.record(5_060, List.of(alert("congestion", "east")));
-        assertThat(score.score("congestion")).isEqualTo(new AlertScorecard.RuleScore("congestion", 2, 2, 1, List.of(240L)));
+        assertThat(score.score("congestion"))
+                .isEqualTo(new AlertScorecard.RuleScore("congestion", 2, 2, 1, List.of(240L)));
         assertThat(score.falsePositives()).containsOnlyKeys("congestion for platoon", "stuck for jam");
     }
 

@@ -24,7 +24,8 @@ class ClusterBenchIT {
     void everySideDoesTheLoadAndNothingIsLeftBehind() throws Exception {
         ClusterBenchResult comparison;
         try (BenchResources resources = new BenchResources()) {
-            comparison = new ClusterBench(2, 1, 1, Duration.ZERO, ChildJvms.LIGHTWEIGHT_OPTIONS, System.out).compare(resources);
+            comparison = new ClusterBench(2, 1, 1, Duration.ZERO, ChildJvms.LIGHTWEIGHT_OPTIONS, System.out)
+                    .compare(resources);
         }
 
         assertThat(comparison.stats())

@@ -32,8 +32,8 @@ class ThroughputStatsTest {
 
     @Test
     void replayIsComparedWithTheClustersOwnRateAndWithOperatons() {
-        ClusterBenchResult comparison =
-                new ClusterBenchResult(List.of(), List.of(stats(100, 100), stats(300, 300)), new SampleSummary(40, 60, 80));
+        ClusterBenchResult comparison = new ClusterBenchResult(
+                List.of(), List.of(stats(100, 100), stats(300, 300)), new SampleSummary(40, 60, 80));
 
         assertThat(comparison.replayToExecutionRatio()).isEqualTo(6);
         assertThat(comparison.replayToOperatonRatio()).isEqualTo(2);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.testkit.KeepInFastTier;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -32,14 +32,16 @@ class CommitGateFaultsIT {
     @Test
     @KeepInFastTier("I2: a command takes effect once, at whichever step of its commit the node is killed")
     void oneKillAtEachStepLosesAndRepeatsNothing() throws Exception {
-        assertThat(new CrashRecoveryRunner(directory, TestSeed.get(), System.out).run(CommitFailpoints.Step.values().length))
+        assertThat(new CrashRecoveryRunner(directory, TestSeed.get(), System.out)
+                        .run(CommitFailpoints.Step.values().length))
                 .isEmpty();
     }
 
     @Test
     @Tag(Suite.FAULTS)
     void nothingIsLostAndNothingHappensTwice() throws Exception {
-        assertThat(new CrashRecoveryRunner(directory, SEED, System.out).run(ROUNDS)).isEmpty();
+        assertThat(new CrashRecoveryRunner(directory, SEED, System.out).run(ROUNDS))
+                .isEmpty();
     }
 
     @Test

@@ -20,8 +20,10 @@ class MessageDeliveryCheckerIT {
 
     @Test
     void messageActsOnceThoughItsRecipientsNodeDiesBetweenQuorumAndDatabase() throws Exception {
-        DeliveryCrashPoint crash = new DeliveryCrashPoint(MessageDeliveryChecker.RECEIVED, CommitFailpoints.Step.AFTER_QUORUM);
+        DeliveryCrashPoint crash =
+                new DeliveryCrashPoint(MessageDeliveryChecker.RECEIVED, CommitFailpoints.Step.AFTER_QUORUM);
 
-        assertThat(DeliveryCrashRunner.run(directory, List.of(crash), System.out)).isEmpty();
+        assertThat(DeliveryCrashRunner.run(directory, List.of(crash), System.out))
+                .isEmpty();
     }
 }

@@ -14,7 +14,8 @@ class RequestTrackerTest {
     void eachCountsOnceAndHasFailedAfterItsLastAttempt() {
         assertThat(requestWithResponses("told ok")).contains("ok");
         assertThat(requestWithResponses("refused stopping", "told ok")).contains("ok");
-        assertThat(requestWithResponses("refused dead", "unknown silent", "told too late")).isEmpty();
+        assertThat(requestWithResponses("refused dead", "unknown silent", "told too late"))
+                .isEmpty();
 
         assertThat(requests.failed()).isOne();
         assertThat(requests.toString()).startsWith("3 requests: 1 answered at once, 1 when repeated, 1 failed;");

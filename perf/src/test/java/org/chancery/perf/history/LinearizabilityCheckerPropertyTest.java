@@ -78,7 +78,9 @@ class LinearizabilityCheckerPropertyTest {
                             .isPresent())
                     .findFirst()
                     .orElseThrow();
-            state = new CaseTaskModel().apply(now, timed.call, Optional.of(response)).orElseThrow();
+            state = new CaseTaskModel()
+                    .apply(now, timed.call, Optional.of(response))
+                    .orElseThrow();
             history.add(
                     random.nextInt(6) == 0
                             ? HistoryOperation.unknown(timed.person, timed.call, timed.called)
@@ -111,8 +113,8 @@ class LinearizabilityCheckerPropertyTest {
             return true;
         }
         for (HistoryOperation<Call, String> first : remaining) {
-            boolean mayBeFirst =
-                    remaining.stream().noneMatch(other -> other.response().isPresent() && other.completedAt() < first.invokedAt());
+            boolean mayBeFirst = remaining.stream()
+                    .noneMatch(other -> other.response().isPresent() && other.completedAt() < first.invokedAt());
             Optional<State> after = new CaseTaskModel().apply(state, first.call(), first.response());
             if (mayBeFirst && after.isPresent()) {
                 List<HistoryOperation<Call, String>> others = new ArrayList<>(remaining);

@@ -19,7 +19,8 @@ class ReferenceHistoriesTest {
     void publishedHistoriesGiveThePublishedVerdicts() throws Exception {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
 
-        assertThat(new LinearizabilityBench(new PrintStream(output)).checkDiagrams()).isEmpty();
+        assertThat(new LinearizabilityBench(new PrintStream(output)).checkDiagrams())
+                .isEmpty();
 
         assertThat(output.toString().lines()).hasSizeGreaterThan(15);
     }
@@ -43,8 +44,14 @@ class ReferenceHistoriesTest {
 
         assertThat(JepsenHistoryParser.parse(maps).get(""))
                 .containsExactlyInAnyOrder(
-                        new HistoryOperation<>("1", new RegisterModel.Call(RegisterModel.Kind.READ, List.of()), Optional.of("3"), 0, 3),
-                        HistoryOperation.unknown("2", new RegisterModel.Call(RegisterModel.Kind.WRITE, List.of("4")), 2));
+                        new HistoryOperation<>(
+                                "1",
+                                new RegisterModel.Call(RegisterModel.Kind.READ, List.of()),
+                                Optional.of("3"),
+                                0,
+                                3),
+                        HistoryOperation.unknown(
+                                "2", new RegisterModel.Call(RegisterModel.Kind.WRITE, List.of("4")), 2));
         assertThat(verdict(maps)).isEqualTo(Verdict.NOT_LINEARIZABLE);
         assertThat(verdict(log)).isEqualTo(Verdict.LINEARIZABLE);
         assertThat(verdict(log.replace(":fail", ":ok"))).isEqualTo(Verdict.LINEARIZABLE);
@@ -53,7 +60,8 @@ class ReferenceHistoriesTest {
     }
 
     private static Verdict verdict(String text) {
-        return LinearizabilityChecker.check(new RegisterModel(), JepsenHistoryParser.parse(text).get(""))
+        return LinearizabilityChecker.check(
+                        new RegisterModel(), JepsenHistoryParser.parse(text).get(""))
                 .verdict();
     }
 }

@@ -28,7 +28,8 @@ class InboxListScenarioTest {
     void wholePageReportsItsCount() {
         assertThat(InboxListScenario.ALL.check(page("100,001", Collections.nCopies(25, "any")), 7))
                 .isEqualTo(100_001);
-        assertThat(InboxListScenario.PERSON.check(page("1", List.of(COMPANY)), 7)).isOne();
+        assertThat(InboxListScenario.PERSON.check(page("1", List.of(COMPANY)), 7))
+                .isOne();
     }
 
     @Test
@@ -36,7 +37,10 @@ class InboxListScenarioTest {
         assertRejected(InboxListScenario.ALL, page("100,001", Collections.nCopies(24, "any")), "24 rows of 100001");
         assertRejected(InboxListScenario.ALL, page("", List.of("any")), "has no count");
         assertRejected(InboxListScenario.ALL, page("0", List.of()), "does not hold");
-        assertRejected(InboxListScenario.ALL, new UidlResponse("{\"meta\":{\"sessionExpired\":true}}"), "has nothing with the id");
+        assertRejected(
+                InboxListScenario.ALL,
+                new UidlResponse("{\"meta\":{\"sessionExpired\":true}}"),
+                "has nothing with the id");
     }
 
     @Test

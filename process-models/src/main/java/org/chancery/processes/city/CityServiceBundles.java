@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.processes.LegalBusinessCalendar;
 import org.chancery.processes.BundledServiceFiles;
+import org.chancery.processes.LegalBusinessCalendar;
 import org.chancery.rules.LegalClock;
 
 /** The services deployed on a node with a twin. They have no applicants: alerts and operators start their cases. */

@@ -12,8 +12,8 @@ import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.ServiceTaskHandler.Effects;
-import org.chancery.processes.LegalBusinessCalendar;
 import org.chancery.processes.BundledServiceFiles;
+import org.chancery.processes.LegalBusinessCalendar;
 import org.chancery.rules.LegalClock;
 
 /** Assembles the business registration service for deployment at startup. */

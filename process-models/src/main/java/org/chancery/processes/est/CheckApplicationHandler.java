@@ -64,7 +64,8 @@ final class CheckApplicationHandler implements ServiceTaskHandler {
     }
 
     private static List<String> corporateShareholderCodes(Context context) {
-        return FormListParser.column(context.variable("corporateShareholders").map(String.class::cast), "corporateCode");
+        return FormListParser.column(
+                context.variable("corporateShareholders").map(String.class::cast), "corporateCode");
     }
 
     private static BigDecimal number(Context context, String variable) {
@@ -74,8 +75,11 @@ final class CheckApplicationHandler implements ServiceTaskHandler {
     }
 
     private void checkCompany(Context context) {
-        context.setVariable("shareholderCodesValid", corporateShareholderCodes(context).stream().allMatch(UnifiedSocialCreditCode::isValid));
-        context.setVariable("nameFree", CompanyNameRegister.isAvailable(context.registers(), text(context, "companyName")));
+        context.setVariable(
+                "shareholderCodesValid",
+                corporateShareholderCodes(context).stream().allMatch(UnifiedSocialCreditCode::isValid));
+        context.setVariable(
+                "nameFree", CompanyNameRegister.isAvailable(context.registers(), text(context, "companyName")));
         context.setVariable("addressKnown", data.isKnownAddress(text(context, "division"), text(context, "address")));
         boolean licenceFirst = FormListParser.items(context.variable("scope").map(String.class::cast)).stream()
                 .anyMatch(data::requiresPriorLicence);

@@ -3,14 +3,15 @@ package org.chancery.processes.est;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.ServiceTaskHandler;
+import org.chancery.engine.SlaPolicy;
 
 /** Reports all departments' decisions to the applicant at once. One rejection does not affect the other decisions. */
 final class DeliverResultsHandler implements ServiceTaskHandler {
 
     /** A remedy gets as many working days as the statutory limit for the registration. */
-    static final SlaPolicy REMEDY = SlaPolicy.of(StartRegistrationClockHandler.LIMITS.office(), StartRegistrationClockHandler.LIMITS.statutory());
+    static final SlaPolicy REMEDY = SlaPolicy.of(
+            StartRegistrationClockHandler.LIMITS.office(), StartRegistrationClockHandler.LIMITS.statutory());
 
     @Override
     public void run(Context context) {
@@ -32,6 +33,9 @@ final class DeliverResultsHandler implements ServiceTaskHandler {
     }
 
     private static String keys(Predicate<DepartmentBranch> filter) {
-        return DepartmentBranch.ALL.stream().filter(filter).map(DepartmentBranch::key).collect(Collectors.joining(","));
+        return DepartmentBranch.ALL.stream()
+                .filter(filter)
+                .map(DepartmentBranch::key)
+                .collect(Collectors.joining(","));
     }
 }

@@ -26,7 +26,8 @@ final class RegistrationReferenceData {
     private final Map<String, LocalDate> barredUntil;
     private final Set<String> licenceFirst;
 
-    private RegistrationReferenceData(List<Street> streets, Map<String, LocalDate> barredUntil, Set<String> licenceFirst) {
+    private RegistrationReferenceData(
+            List<Street> streets, Map<String, LocalDate> barredUntil, Set<String> licenceFirst) {
         this.streets = streets;
         this.barredUntil = barredUntil;
         this.licenceFirst = licenceFirst;

@@ -25,7 +25,9 @@ final class RejectRegistrationHandler implements ServiceTaskHandler {
 
     @Override
     public void run(Context context) {
-        text(context, "refusalGround").map(LEGAL_BASES::get).ifPresent(legalBasis -> context.setVariable("ground", legalBasis));
+        text(context, "refusalGround")
+                .map(LEGAL_BASES::get)
+                .ifPresent(legalBasis -> context.setVariable("ground", legalBasis));
         if (text(context, "reason").filter(COMPLETE::equals).isPresent()) {
             context.setVariable("reason", NOT_REGISTRABLE);
         }

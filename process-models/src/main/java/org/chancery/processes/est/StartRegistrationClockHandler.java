@@ -2,10 +2,10 @@ package org.chancery.processes.est;
 
 import java.util.Map;
 import org.chancery.engine.CaseService.Status;
+import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaPolicy.Days;
 import org.chancery.engine.SlaPolicy.PauseReason;
-import org.chancery.engine.ServiceTaskHandler;
 
 /**
  * Starts the legal clock once the application is complete or a rejection is proposed. Time that the applicant spends on
@@ -31,7 +31,8 @@ final class StartRegistrationClockHandler implements ServiceTaskHandler {
     @Override
     public void run(Context context) {
         context.setVariable("closed", false);
-        if (context.variable(SlaPolicy.STATUTORY_DUE).isEmpty()) { // a case that was moved back manually retains its clock
+        if (context.variable(SlaPolicy.STATUTORY_DUE)
+                .isEmpty()) { // a case that was moved back manually retains its clock
             context.setVariable("calendarProvisional", context.startClock(LIMITS));
         }
         context.setStatus(Status.OPEN);

@@ -48,12 +48,14 @@ class ModelDiffPropertyTest {
     void anotherSpellingIsNoChange() throws Exception {
         Map<String, String> reformatted = new HashMap<>();
         for (String suffix : List.of(".bpmn", ".dmn", ".form")) {
-            for (Map.Entry<String, String> file : shipped().filterBySuffix(suffix).entrySet()) {
+            for (Map.Entry<String, String> file :
+                    shipped().filterBySuffix(suffix).entrySet()) {
                 reformatted.put(file.getKey(), mutator(suffix, file.getValue()).reformat());
                 assertThat(reformatted.get(file.getKey())).isNotEqualTo(file.getValue());
             }
         }
-        assertThat(ModelFilesDiff.between(shipped(), shipped().with(reformatted))).isEmpty();
+        assertThat(ModelFilesDiff.between(shipped(), shipped().with(reformatted)))
+                .isEmpty();
     }
 
     private void mutate(String suffix) throws Exception {
@@ -88,9 +90,10 @@ class ModelDiffPropertyTest {
     }
 
     private static ModelFiles shipped() {
-        return ModelFiles.read(BusinessRegistrationBundle.bundle(TestCalendar.legalClock()).resources())
-                .with(ModelFiles.read(
-                                ServiceRatingBundle.bundle(TestCalendar.legalClock()).resources())
+        return ModelFiles.read(BusinessRegistrationBundle.bundle(TestCalendar.legalClock())
+                        .resources())
+                .with(ModelFiles.read(ServiceRatingBundle.bundle(TestCalendar.legalClock())
+                                .resources())
                         .texts());
     }
 }

@@ -26,7 +26,8 @@ final class XmlModelMutator implements ModelMutator {
     /** These elements only duplicate the sequence flows. */
     private static final Set<String> IGNORED = Set.of("incoming", "outgoing");
 
-    private static final Set<String> COSMETIC = Set.of("laneSet", "lane", "flowNodeRef", "description", "documentation");
+    private static final Set<String> COSMETIC =
+            Set.of("laneSet", "lane", "flowNodeRef", "description", "documentation");
     private static final Set<String> CALLED_BY_NAME =
             Set.of("message", "signal", "property", "outputParameter", "inputParameter", "output");
 
@@ -54,7 +55,8 @@ final class XmlModelMutator implements ModelMutator {
     /** Picks each element name with equal probability, regardless of how often it occurs. */
     @Override
     public Mutation mutate() {
-        String tag = pick(elements.stream().map(Element::getLocalName).distinct().toList());
+        String tag =
+                pick(elements.stream().map(Element::getLocalName).distinct().toList());
         Element element = pick(elementsNamed(tag));
         Optional<Mutation> made = switch (random.nextInt(8)) {
             case 0 -> mutateAttribute(element, false);
@@ -66,8 +68,8 @@ final class XmlModelMutator implements ModelMutator {
             case 6 -> swapText(element);
             default -> reparent(element);
         };
-        return made.map(one ->
-                        new Mutation(one.description() + " at " + tag + " " + element.getAttribute("id"), one.mayBeCosmetic()))
+        return made.map(one -> new Mutation(
+                        one.description() + " at " + tag + " " + element.getAttribute("id"), one.mayBeCosmetic()))
                 .orElseGet(this::mutate);
     }
 
@@ -183,11 +185,7 @@ final class XmlModelMutator implements ModelMutator {
         Collections.shuffle(attributes, random);
         for (Attr one : attributes) {
             String value = one.getValue().replaceFirst("^bpmn:(?=tFormal)", prefix(element.getNamespaceURI()));
-            xml.append(' ')
-                    .append(name(one))
-                    .append("='")
-                    .append(escape(value))
-                    .append('\'');
+            xml.append(' ').append(name(one)).append("='").append(escape(value)).append('\'');
         }
         xml.append(pick(List.of(">", ">\r\n\t", "><!-- -->")));
         for (Node node = element.getFirstChild(); node != null; node = node.getNextSibling()) {

@@ -60,7 +60,8 @@ class BusinessRegistrationBundleTest {
 
     @Test
     void satisfiesEveryRuleForDeployments() {
-        assertThat(new ModelRuleChecker(bundle.handlers().keySet(), checks.keySet()).check(bundle.resources(), key -> false))
+        assertThat(new ModelRuleChecker(bundle.handlers().keySet(), checks.keySet())
+                        .check(bundle.resources(), key -> false))
                 .isEmpty();
     }
 
@@ -168,7 +169,8 @@ class BusinessRegistrationBundleTest {
 
     @Test
     void indistinguishableNamesAreEqual() {
-        assertThat(CompanyNameRegister.normalize("乌鲁木齐ＡＢ（云杉） 有限公司")).isEqualTo(CompanyNameRegister.normalize("乌鲁木齐ab(云杉)有限公司"));
+        assertThat(CompanyNameRegister.normalize("乌鲁木齐ＡＢ（云杉） 有限公司"))
+                .isEqualTo(CompanyNameRegister.normalize("乌鲁木齐ab(云杉)有限公司"));
         assertThat(CompanyNameRegister.normalize("云杉甲有限公司")).isNotEqualTo(CompanyNameRegister.normalize("云杉乙有限公司"));
     }
 
@@ -268,7 +270,8 @@ class BusinessRegistrationBundleTest {
         codes.addAll(List.of("check.company-name.empty", "check.company-name.too-long"));
         assertThat(texts("en").stringPropertyNames().stream().filter(key -> key.startsWith("check.")))
                 .containsExactlyInAnyOrderElementsOf(codes);
-        assertThat(checks.get("citizen-id").validate("650102199003074517")).contains("check.citizen-id.check-character");
+        assertThat(checks.get("citizen-id").validate("650102199003074517"))
+                .contains("check.citizen-id.check-character");
         assertThat(checks.get("citizen-id").validate("650102199003074516")).isEmpty();
         assertThat(checks.get("credit-code").validate("440305198301010015"))
                 .contains("check.credit-code.organisation-code");
@@ -305,7 +308,10 @@ class BusinessRegistrationBundleTest {
         assertThat(counter)
                 .matches("est-address/[-_0-9A-Za-z]{43}")
                 .isEqualTo(IssueLicenceHandler.addressCounter("650102", "示范路88号"));
-        assertThat(Set.of(counter, IssueLicenceHandler.addressCounter("650103", "示范路88号"), IssueLicenceHandler.addressCounter("650102", "示范路89号")))
+        assertThat(Set.of(
+                        counter,
+                        IssueLicenceHandler.addressCounter("650103", "示范路88号"),
+                        IssueLicenceHandler.addressCounter("650102", "示范路89号")))
                 .hasSize(3);
     }
 

@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.InboxService;
+import org.chancery.engine.OrganisationService;
+import org.chancery.engine.ProcessAdminService;
+import org.chancery.engine.SlaPolicy.PauseReason;
 import org.chancery.engine.SlaService;
 import org.chancery.engine.SlaService.Limit;
 import org.chancery.engine.SlaService.State;
 import org.chancery.engine.SlaService.WaitState;
 import org.chancery.engine.SlaService.WaitState.Reason;
 import org.chancery.engine.SlaService.Watchlist;
-import org.chancery.engine.OrganisationService;
-import org.chancery.engine.InboxService;
-import org.chancery.engine.SlaPolicy.PauseReason;
-import org.chancery.engine.ProcessAdminService;
 import org.chancery.engine.StatisticsService;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -42,7 +42,8 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
         String second = submit("03-02 09:05");
         String third = submit("03-02 09:10");
         assertThat(waiting(third))
-                .extracting(WaitState::reason, WaitState::element, WaitState::group, WaitState::ahead, WaitState::others)
+                .extracting(
+                        WaitState::reason, WaitState::element, WaitState::group, WaitState::ahead, WaitState::others)
                 .containsExactly(Reason.QUEUE, "register", "amr", 2, 0);
         RETRY.run(() -> engine.tasks().claim(LI, task(LI, first).id()));
         assertThat(waiting(first).reason()).isEqualTo(Reason.IN_HAND);
@@ -60,8 +61,7 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
             assertThat(page.total()).isEqualTo(3);
             assertThat(page.cases()).extracting(one -> one.summary().number()).containsExactly(second);
         });
-        assertThat(sla()
-                        .list(actor("p-tax", "tax", Role.SUPERVISOR), Watchlist.AT_RISK, 0, 9)
+        assertThat(sla().list(actor("p-tax", "tax", Role.SUPERVISOR), Watchlist.AT_RISK, 0, 9)
                         .cases())
                 .isEmpty();
         assertRejected("clock.supervisors-only", () -> sla().list(LI, Watchlist.LATE, 0, 9));
@@ -94,8 +94,8 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
         engine.close();
         clock.move(at("03-30 18:01"));
         start("second"); // another node, rebuilt from the ledger
-        await(() ->
-                countTransitions(paused, "clock-lapsed") == 1 && slaStatus(late).escalated().containsKey(Limit.STATUTORY));
+        await(() -> countTransitions(paused, "clock-lapsed") == 1
+                && slaStatus(late).escalated().containsKey(Limit.STATUTORY));
         assertThat(countTransitions(late, "clock-escalated")).isEqualTo(2);
         assertThat(countTransitions(paused, "clock-escalated")).isZero();
         assertThat(slaStatus(paused).state()).isEqualTo(State.ON_TIME);
@@ -110,9 +110,11 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
         Actor chief = new Actor("p-chief", "amr", Set.of(Role.SUPERVISOR, Role.PROCESS_OPERATOR), Set.of("amr"));
         OrganisationService organisation = engine.backOffice().organisation();
         RETRY.run(() -> organisation.enrol(List.of(chief)));
-        RETRY.run(() -> organisation.saveDepartment(admin, new OrganisationService.Department("all", "amr", "All", Set.of())));
+        RETRY.run(() ->
+                organisation.saveDepartment(admin, new OrganisationService.Department("all", "amr", "All", Set.of())));
         for (String code : List.of("6501", "6531")) {
-            OrganisationService.Position position = new OrganisationService.Position("in-" + code, "all", code, Set.of("amr"), Set.of(code));
+            OrganisationService.Position position =
+                    new OrganisationService.Position("in-" + code, "all", code, Set.of("amr"), Set.of(code));
             RETRY.run(() -> organisation.savePosition(admin, position));
         }
 
@@ -173,8 +175,9 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
 
     private static void suspend(String number, boolean suspended) {
         Actor operator = actor("p-operator", "it", Role.PROCESS_OPERATOR);
-        RETRY.run(() ->
-                engine.backOffice().processAdmin().setCaseSuspended(operator, number, suspended, ProcessAdminService.Reason.MAINTENANCE));
+        RETRY.run(() -> engine.backOffice()
+                .processAdmin()
+                .setCaseSuspended(operator, number, suspended, ProcessAdminService.Reason.MAINTENANCE));
     }
 
     private static long lateCount() {
@@ -187,8 +190,10 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
         Actor administrator = actor("p-admin", "office", Role.ADMINISTRATOR);
         Actor head = actor("p-head-" + district, "amr", Role.SUPERVISOR);
         String code = "amr-" + district;
-        OrganisationService.Department department = new OrganisationService.Department(code, "amr", "District", Set.of(district));
-        OrganisationService.Position position = new OrganisationService.Position(code, code, "Head", Set.of("amr"), Set.of());
+        OrganisationService.Department department =
+                new OrganisationService.Department(code, "amr", "District", Set.of(district));
+        OrganisationService.Position position =
+                new OrganisationService.Position(code, code, "Head", Set.of("amr"), Set.of());
         OrganisationService organisation = engine.backOffice().organisation();
         RETRY.run(() -> organisation.enrol(List.of(head)));
         RETRY.run(() -> organisation.saveDepartment(administrator, department));

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.processes.scenario.MovableClock;
+import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.chancery.testkit.Suite;
@@ -49,7 +49,9 @@ class BusinessRegistrationScenarioIT {
     static void close() {
         if (fixture != null) {
             try (ScenarioEngineFixture open = fixture) {
-                assertThat(open.conformanceFindings()).as("all is lawful, and all is judged").isEmpty();
+                assertThat(open.conformanceFindings())
+                        .as("all is lawful, and all is judged")
+                        .isEmpty();
                 assertThat(open.snapshots())
                         .hasSizeGreaterThan(50)
                         .allSatisfy(moment -> assertThat(open.historicView(moment))

@@ -11,11 +11,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.SlaService;
-import org.chancery.engine.SlaService.Limit;
-import org.chancery.engine.SlaService.State;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.SlaPolicy.PauseReason;
+import org.chancery.engine.SlaService;
+import org.chancery.engine.SlaService.State;
 import org.junit.jupiter.api.Test;
 
 /** Tests pausing, resuming and extending the legal clock of business registration: permissions and effects. */
@@ -59,14 +58,17 @@ class BusinessRegistrationSlaIT extends BusinessRegistrationSlaFixture {
         assertRejected(
                 "clock.other-office",
                 () -> sla().pause(actor("p-a", "amr", Role.ADMINISTRATOR), number, PauseReason.HEARING));
-        assertRejected("clock.own-case", () -> sla().pause(actor("p-founder", "amr", Role.CLERK), number, PauseReason.HEARING));
+        assertRejected(
+                "clock.own-case",
+                () -> sla().pause(actor("p-founder", "amr", Role.CLERK), number, PauseReason.HEARING));
         assertRejected("not-found", () -> sla().status(actor("p-tax", "tax", Role.CLERK), number));
         assertRejected("not-found", () -> sla().waitState(actor("p-other", "public", Role.APPLICANT), number));
         assertRejected("clock.ground", () -> sla().pause(LI, number, null));
         assertRejected("clock.ground", () -> sla().pause(LI, number, PauseReason.TENDER));
         assertRejected("clock.running", () -> sla().resume(LI, number));
         assertRejected("clock.supervisors-extend", () -> sla().extend(LI, number));
-        assertThat(slaStatus(number).allowedActions()).isEqualTo(new SlaService.AllowedActions(List.of(), false, false));
+        assertThat(slaStatus(number).allowedActions())
+                .isEqualTo(new SlaService.AllowedActions(List.of(), false, false));
         RETRY.run(() -> sla().pause(LI, number, PauseReason.HEARING));
         assertRejected("clock.other-office", () -> sla().resume(FOUNDER, number));
         RETRY.run(() -> sla().resume(LI, number));

@@ -10,10 +10,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.chancery.engine.Actor;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.DecisionReevaluation;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.DecisionReevaluation;
+import org.chancery.engine.ModelRevisionRef;
 
 /** Assertions on the business registration cases that other tests have left on a node. */
 final class RegistrationHistoryAssertions {
@@ -36,12 +36,17 @@ final class RegistrationHistoryAssertions {
                 .toList();
         assertThat(reruns)
                 .hasSizeGreaterThanOrEqualTo(all.size())
-                .allSatisfy(rerun -> assertThat(rerun.finding()).as("%s", rerun).isEqualTo(DecisionReevaluation.Finding.SAME));
+                .allSatisfy(rerun ->
+                        assertThat(rerun.finding()).as("%s", rerun).isEqualTo(DecisionReevaluation.Finding.SAME));
 
         BacktestService backtests = engine.workbench().backtests();
-        ModelFiles unchanged = engine.workbench().drafts().files(AUDITOR, new ModelRevisionRef.DeployedVersion(BusinessRegistrationBundle.KEY, 1));
+        ModelFiles unchanged = engine.workbench()
+                .drafts()
+                .files(AUDITOR, new ModelRevisionRef.DeployedVersion(BusinessRegistrationBundle.KEY, 1));
         String run = backtests.start(
-                AUDITOR, new BacktestService.Request(BusinessRegistrationBundle.KEY, unchanged, Instant.EPOCH, CaseService.MAX_RESULTS, false));
+                AUDITOR,
+                new BacktestService.Request(
+                        BusinessRegistrationBundle.KEY, unchanged, Instant.EPOCH, CaseService.MAX_RESULTS, false));
         long end = System.nanoTime() + Duration.ofSeconds(120).toNanos();
         while (backtests.get(AUDITOR, run).state() == BacktestService.State.RUNNING && System.nanoTime() < end) {
             LockSupport.parkNanos(10_000_000);
@@ -50,6 +55,7 @@ final class RegistrationHistoryAssertions {
         System.out.printf("%d decisions made again, %d cases played again%n", reruns.size(), ended);
         assertThat(ended).isPositive();
         assertThat(backtests.cases(AUDITOR, run)).isEmpty();
-        assertThat(backtests.findLatestSummary(AUDITOR, unchanged)).contains(new BacktestService.Summary(ended, 0, 0, 0, 0));
+        assertThat(backtests.findLatestSummary(AUDITOR, unchanged))
+                .contains(new BacktestService.Summary(ended, 0, 0, 0, 0));
     }
 }

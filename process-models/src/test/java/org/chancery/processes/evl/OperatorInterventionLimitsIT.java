@@ -14,15 +14,15 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ProcessAdminService;
 import org.chancery.engine.ProcessAdminService.ExecutionState;
-import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Modification;
+import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.RatingService.Grade;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.ConformanceFinding;
-import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.est.BusinessRegistrationBundle;
-import org.chancery.processes.scenario.ScenarioEngineFixture;
+import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.scenario.MovableClock;
+import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.chancery.testkit.Suite;
@@ -55,7 +55,10 @@ class OperatorInterventionLimitsIT {
     static void open() {
         LegalClock legal = TestCalendar.legalClock();
         fixture = new ScenarioEngineFixture(
-                data, CLOCK, List.of(BusinessRegistrationBundle.bundle(legal), ServiceRatingBundle.bundle(legal)), BusinessRegistrationChecks.all(CLOCK, legal));
+                data,
+                CLOCK,
+                List.of(BusinessRegistrationBundle.bundle(legal), ServiceRatingBundle.bundle(legal)),
+                BusinessRegistrationChecks.all(CLOCK, legal));
         operations = fixture.engine().backOffice().processAdmin();
     }
 
@@ -101,7 +104,8 @@ class OperatorInterventionLimitsIT {
         for (String back : List.of("register", "issue")) {
             assertRejected(
                     "operation.carried-out",
-                    () -> operations.modify(OPERATOR, number(), new Modification(all, branches, List.of(back)), REASON));
+                    () -> operations.modify(
+                            OPERATOR, number(), new Modification(all, branches, List.of(back)), REASON));
         }
         assertThat(caseState().targets()).contains("invoiceQuota").doesNotContain("check", "register", "issue");
     }
@@ -110,7 +114,9 @@ class OperatorInterventionLimitsIT {
     void itsCodeIsNotEdited() {
         fixture.complete("amr", "register", Map.of("registrarDecision", "grant"));
         String code = fixture.fact("creditCode").orElseThrow();
-        assertRejected("operation.locked", () -> operations.editVariable(OPERATOR, number(), "creditCode", code, "91", REASON));
+        assertRejected(
+                "operation.locked",
+                () -> operations.editVariable(OPERATOR, number(), "creditCode", code, "91", REASON));
     }
 
     @Test
@@ -122,7 +128,9 @@ class OperatorInterventionLimitsIT {
                 .doesNotContain("promisedDue", "statutoryDue", "calendarProvisional", "nameFree", "capitalClass");
         fixture.setTime(fixture.statutory().orElseThrow().plusSeconds(60));
         assertThat(fixture.fact("statutoryMissed")).contains("true");
-        assertRejected("operation.locked", () -> operations.editVariable(OPERATOR, number(), "statutoryMissed", "true", "false", REASON));
+        assertRejected(
+                "operation.locked",
+                () -> operations.editVariable(OPERATOR, number(), "statutoryMissed", "true", "false", REASON));
     }
 
     private static void restartLate() {

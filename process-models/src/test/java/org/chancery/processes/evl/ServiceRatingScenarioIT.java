@@ -14,20 +14,20 @@ import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.SlaService;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.RatingService;
 import org.chancery.engine.RatingService.Exclusion;
 import org.chancery.engine.RatingService.Grade;
 import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.SlaService;
 import org.chancery.engine.scenario.ScenarioActors;
-import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.est.BusinessRegistrationBundle;
-import org.chancery.processes.scenario.ScenarioEngineFixture;
+import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.scenario.MovableClock;
+import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.chancery.testkit.Suite;
@@ -55,14 +55,20 @@ class ServiceRatingScenarioIT {
     static void open() {
         MovableClock clock = new MovableClock(Instant.parse("2026-11-23T00:00:00Z"));
         LegalClock legal = TestCalendar.legalClock();
-        fixture = new ScenarioEngineFixture(data, clock, List.of(BusinessRegistrationBundle.bundle(legal), RATING_SERVICE), BusinessRegistrationChecks.all(clock, legal));
+        fixture = new ScenarioEngineFixture(
+                data,
+                clock,
+                List.of(BusinessRegistrationBundle.bundle(legal), RATING_SERVICE),
+                BusinessRegistrationChecks.all(clock, legal));
     }
 
     @AfterAll
     static void close() {
         if (fixture != null) {
             try (ScenarioEngineFixture open = fixture) {
-                assertThat(open.conformanceFindings()).as("all is lawful, and all is judged").isEmpty();
+                assertThat(open.conformanceFindings())
+                        .as("all is lawful, and all is judged")
+                        .isEmpty();
                 assertThat(open.audit().differences()).isEmpty();
                 assertThat(open.publicRecords()).doesNotContain("窗口", "13900000000");
             }
@@ -106,12 +112,14 @@ class ServiceRatingScenarioIT {
                 } else if (transition.path("type").asText().equals("rating-settled")) {
                     inTime.merge(transition.get("inTime").asBoolean(), 1L, Long::sum);
                     if (transition.has("excluded")) {
-                        excluded.merge(Exclusion.valueOf(transition.get("excluded").asText()), 1L, Long::sum);
+                        excluded.merge(
+                                Exclusion.valueOf(transition.get("excluded").asText()), 1L, Long::sum);
                     }
                 }
             }
         }
-        return new RatingService.Totals(BusinessRegistrationBundle.KEY, grades, excluded, inTime.get(true), inTime.get(false));
+        return new RatingService.Totals(
+                BusinessRegistrationBundle.KEY, grades, excluded, inTime.get(true), inTime.get(false));
     }
 
     /** Tested here because it needs a calendar, which the engine's notification tests lack. */
@@ -144,8 +152,12 @@ class ServiceRatingScenarioIT {
 
     @Test
     void followUpAcceptsNoApplications() {
-        assertThat(fixture.engine().models().services()).map(ModelService.Service::key).containsExactly(BusinessRegistrationBundle.KEY);
-        assertThatThrownBy(() -> fixture.engine().cases().start(ScenarioEngineFixture.APPLICANT, ServiceRatingBundle.KEY, Map.of(), "k"))
+        assertThat(fixture.engine().models().services())
+                .map(ModelService.Service::key)
+                .containsExactly(BusinessRegistrationBundle.KEY);
+        assertThatThrownBy(() -> fixture.engine()
+                        .cases()
+                        .start(ScenarioEngineFixture.APPLICANT, ServiceRatingBundle.KEY, Map.of(), "k"))
                 .isInstanceOf(EngineException.NotFound.class);
     }
 }

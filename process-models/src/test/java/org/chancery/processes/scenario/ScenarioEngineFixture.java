@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.AuditReport;
-import org.chancery.engine.CaseService;
 import org.chancery.engine.BusinessCalendar;
+import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
@@ -27,18 +27,18 @@ import org.chancery.engine.NotificationService;
 import org.chancery.engine.RatingService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.UserTaskService;
-import org.chancery.engine.scenario.ScenarioActors;
-import org.chancery.engine.scenario.ScenarioDriver;
-import org.chancery.engine.scenario.ScenarioInterpreter;
-import org.chancery.engine.scenario.ScenarioCase;
-import org.chancery.engine.scenario.ScenarioEnvironment;
-import org.chancery.engine.scenario.ScenarioScript;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.scenario.ScenarioActors;
+import org.chancery.engine.scenario.ScenarioCase;
+import org.chancery.engine.scenario.ScenarioDriver;
+import org.chancery.engine.scenario.ScenarioEnvironment;
+import org.chancery.engine.scenario.ScenarioInterpreter;
+import org.chancery.engine.scenario.ScenarioScript;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
-import org.chancery.ledger.NodeSigningKey;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.NodeSigningKey;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.rules.TestCalendar;
 
@@ -65,12 +65,14 @@ public final class ScenarioEngineFixture implements AutoCloseable {
     /** The view of a case when this leaf was its latest record. */
     public record CaseSnapshot(String number, long leaf, CaseService.View view) {}
 
-    public ScenarioEngineFixture(Path data, MovableClock clock, ServiceBundle bundle, Map<String, FieldValidator> checks) {
+    public ScenarioEngineFixture(
+            Path data, MovableClock clock, ServiceBundle bundle, Map<String, FieldValidator> checks) {
         this(data, clock, List.of(bundle), checks);
     }
 
     /** @param services the services to deploy; applications are submitted to the first */
-    public ScenarioEngineFixture(Path data, MovableClock clock, List<ServiceBundle> services, Map<String, FieldValidator> checks) {
+    public ScenarioEngineFixture(
+            Path data, MovableClock clock, List<ServiceBundle> services, Map<String, FieldValidator> checks) {
         this.bundle = services.getFirst();
         this.clock = clock;
         calendar = bundle.calendar();
@@ -170,14 +172,16 @@ public final class ScenarioEngineFixture implements AutoCloseable {
 
     /** Returns the default business registration application used by scenarios. */
     public static Map<String, Object> defaultApplication() {
-        return ScenarioScript.findSharedDefaults(BusinessRegistrationBundle.bundle(TestCalendar.legalClock()).scenarios())
+        return ScenarioScript.findSharedDefaults(BusinessRegistrationBundle.bundle(TestCalendar.legalClock())
+                        .scenarios())
                 .orElseThrow()
                 .values();
     }
 
     public void play(ServiceBundle service, String file) {
         startScenario(Set.of("companyName", "address"));
-        ScenarioInterpreter play = new ScenarioInterpreter(driver, service.name(), ScenarioScript.findSharedDefaults(service.scenarios()));
+        ScenarioInterpreter play =
+                new ScenarioInterpreter(driver, service.name(), ScenarioScript.findSharedDefaults(service.scenarios()));
         assertThat(play.run(new ScenarioScript(service.scenarios().get(file))))
                 .as(file)
                 .isEmpty();
@@ -226,7 +230,8 @@ public final class ScenarioEngineFixture implements AutoCloseable {
         driver.findCurrentCase().map(ScenarioCase::number).ifPresent(number -> {
             CaseSnapshot snapshot;
             do {
-                snapshot = new CaseSnapshot(number, lastLeaf(number), engine.cases().view(APPLICANT, number));
+                snapshot = new CaseSnapshot(
+                        number, lastLeaf(number), engine.cases().view(APPLICANT, number));
             } while (snapshot.leaf() != lastLeaf(number));
             snapshots.add(snapshot);
         });
@@ -249,7 +254,8 @@ public final class ScenarioEngineFixture implements AutoCloseable {
     private Map<String, Object> addSuffix(Object form) {
         Map<String, Object> marked = new HashMap<>();
         ((Map<?, ?>) form)
-                .forEach((key, value) -> marked.put((String) key, uniqueFields.contains(key) ? value + "-" + scenario : value));
+                .forEach((key, value) ->
+                        marked.put((String) key, uniqueFields.contains(key) ? value + "-" + scenario : value));
         return marked;
     }
 

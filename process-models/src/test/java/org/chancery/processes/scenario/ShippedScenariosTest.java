@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
+import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ScenarioService.Part;
@@ -23,8 +23,8 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.processes.city.CityServiceBundles;
-import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.evl.ServiceRatingBundle;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
@@ -65,7 +65,8 @@ class ShippedScenariosTest {
     void businessRegistrationScenariosPassAndCoverEveryPath() throws IOException {
         ScenarioService.Report report = run(REGISTRATION_SERVICE);
         assertThat(report.reached().forFile("est.bpmn").ids())
-                .containsExactlyElementsOf(report.reachable().forFile("est.bpmn").ids());
+                .containsExactlyElementsOf(
+                        report.reachable().forFile("est.bpmn").ids());
         assertThat(report.reached().parts())
                 .contains(new Part("est-completeness.dmn", Part.Kind.RULE, "name-taken-first"))
                 .doesNotContain(new Part("est-invoice-quota.dmn", Part.Kind.RULE, "general-high"));
@@ -73,7 +74,9 @@ class ShippedScenariosTest {
 
     @Test
     void serviceRatingScenariosPassWithBusinessRegistrationActive() throws IOException {
-        assertThat(run(RATING_SERVICE).reached().parts()).extracting(Part::file).containsOnly("evl.bpmn", "evl-screening.dmn");
+        assertThat(run(RATING_SERVICE).reached().parts())
+                .extracting(Part::file)
+                .containsOnly("evl.bpmn", "evl-screening.dmn");
     }
 
     @Test
@@ -84,14 +87,16 @@ class ShippedScenariosTest {
             ScenarioService.Report report = run(service);
             String process = service.name() + ".bpmn";
             assertThat(report.reached().forFile(process).ids())
-                    .containsExactlyElementsOf(report.reachable().forFile(process).ids());
+                    .containsExactlyElementsOf(
+                            report.reachable().forFile(process).ids());
         }
     }
 
     @Test
     void scenarioPausesAndExtendsTheLegalClock() {
-        ModelFiles files =
-                ModelFiles.read(REGISTRATION_SERVICE.resources()).with(REGISTRATION_SERVICE.scenarios()).with(Map.of("own.scenario", """
+        ModelFiles files = ModelFiles.read(REGISTRATION_SERVICE.resources())
+                .with(REGISTRATION_SERVICE.scenarios())
+                .with(Map.of("own.scenario", """
                 it is 2026-11-23 09:00
                 the applicant files as usual
                 amr pauses the clock for INSPECTION

@@ -52,7 +52,8 @@ public final class AnonymousRateLimiter {
         Instant now = clock.instant();
         Instant limit = now.plus(burstWindow);
         Instant from = refilledAt.getOrDefault(network, now);
-        boolean reset = from.isBefore(now) || from.isAfter(limit); // can be beyond the limit only if the clock moved backwards
+        boolean reset =
+                from.isBefore(now) || from.isAfter(limit); // can be beyond the limit only if the clock moved backwards
         Instant start = reset ? now : from;
         Instant next = start.plus(interval);
         if (next.isAfter(limit)) {

@@ -89,7 +89,8 @@ class CaseController {
     /** Returns the receipt for a leaf of a shard. It is public, because the record names no person. */
     @Operation(summary = "The receipt of a record, as C2SP tlog-proof")
     @GetMapping("/receipts/{leaf}")
-    ResponseEntity<String> receipt(@PathVariable long leaf, @RequestParam(defaultValue = ShardRegistry.MAIN) String shard) {
+    ResponseEntity<String> receipt(
+            @PathVariable long leaf, @RequestParam(defaultValue = ShardRegistry.MAIN) String shard) {
         Ledger ledger = shards.engine(shard).ledger();
         if (leaf < 0 || leaf >= ledger.head().size()) {
             throw new EngineException.NotFound("receipt", String.valueOf(leaf));
@@ -103,7 +104,8 @@ class CaseController {
      */
     @Operation(summary = "The receipt of the newest status of the same case; 204 if there is none")
     @GetMapping("/receipts/{leaf}/later")
-    ResponseEntity<String> later(@PathVariable long leaf, @RequestParam(defaultValue = ShardRegistry.MAIN) String shard) {
+    ResponseEntity<String> later(
+            @PathVariable long leaf, @RequestParam(defaultValue = ShardRegistry.MAIN) String shard) {
         return shards.engine(shard)
                 .cases()
                 .latestStatus(leaf)

@@ -37,7 +37,8 @@ class OpenApiController {
     private final ObjectProvider<RequestMappingHandlerMapping> mappings;
     private String cached;
 
-    OpenApiController(@Qualifier("requestMappingHandlerMapping") ObjectProvider<RequestMappingHandlerMapping> mappings) {
+    OpenApiController(
+            @Qualifier("requestMappingHandlerMapping") ObjectProvider<RequestMappingHandlerMapping> mappings) {
         this.mappings = mappings;
     }
 

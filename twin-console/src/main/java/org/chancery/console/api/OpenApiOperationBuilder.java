@@ -109,7 +109,9 @@ record OpenApiOperationBuilder(HandlerMethod handler, Components components) {
             super(Json31.mapper().copy(), new TypeNameResolver() {
                 @Override
                 protected String getNameOfClass(Class<?> type) {
-                    return type.getName().replaceAll(".*\\.|Controller(?=\\$)", "").replace('$', '.');
+                    return type.getName()
+                            .replaceAll(".*\\.|Controller(?=\\$)", "")
+                            .replace('$', '.');
                 }
             });
             openapi31(true);
@@ -124,7 +126,8 @@ record OpenApiOperationBuilder(HandlerMethod handler, Components components) {
                 Schema<?> record = context.getDefinedModels().get(_typeName(type));
                 Stream.of(type.getRawClass().getRecordComponents())
                         .filter(component -> component.getType() == Optional.class)
-                        .forEach(optional -> record.getProperties().computeIfPresent(optional.getName(), RecordSchemaResolver::orNull));
+                        .forEach(optional -> record.getProperties()
+                                .computeIfPresent(optional.getName(), RecordSchemaResolver::orNull));
             }
             return schema;
         }

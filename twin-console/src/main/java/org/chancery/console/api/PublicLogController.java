@@ -50,7 +50,8 @@ class PublicLogController {
     PublicLogController(Engine engine, ShardRegistry shards, LogKeyFile keyFile) {
         this.engine = engine;
         this.shards = shards;
-        this.files = new TiledLogResources(engine.ledger(), () -> engine.ledger().publishedCheckpoint());
+        this.files =
+                new TiledLogResources(engine.ledger(), () -> engine.ledger().publishedCheckpoint());
         this.keys = keyFile;
         this.keyFile = keyFile.path();
     }
@@ -129,7 +130,8 @@ class PublicLogController {
     @GetMapping("/lawfulness/{keyId:[0-9a-f]{8}}")
     ResponseEntity<String> statement(
             @PathVariable String keyId, @RequestParam(defaultValue = ShardRegistry.MAIN) String shard) {
-        return textResponse(statements(shard).filter(said -> said.keyId().equals(keyId)).map(ConformanceStatement::note));
+        return textResponse(
+                statements(shard).filter(said -> said.keyId().equals(keyId)).map(ConformanceStatement::note));
     }
 
     /** Returns the list of findings with this SHA-256, if it belongs to a current statement. */

@@ -10,8 +10,8 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.TiledLogResources;
 import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.TiledLogResources;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -54,7 +54,8 @@ class SideLedgerController {
         String path = request.getServletPath().substring(("/ledgers/" + name).length());
         return new TiledLogResources(ledger, ledger::publishedCheckpoint)
                 .get(path)
-                .map(resource -> PublicLogController.toResponse(resource, request.getHeader(HttpHeaders.ACCEPT_ENCODING)))
+                .map(resource ->
+                        PublicLogController.toResponse(resource, request.getHeader(HttpHeaders.ACCEPT_ENCODING)))
                 .orElseGet(() -> ResponseEntity.notFound().build());
     }
 
@@ -73,7 +74,8 @@ class SideLedgerController {
         if (index < 0 || index >= requireLedger(name).head().size()) {
             throw new EngineException.NotFound("receipt", String.valueOf(index));
         }
-        return sideLedgers().receipt(name, index)
+        return sideLedgers()
+                .receipt(name, index)
                 .<ResponseEntity<?>>map(
                         receipt -> ResponseEntity.ok().contentType(TEXT).body(receipt.text()))
                 .orElseGet(() -> notAnchored(locale));

@@ -13,11 +13,11 @@ import com.vaadin.flow.router.HasUrlParameter;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.RolesAllowed;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.cases.CaseView;
-import org.chancery.console.shell.ModelTextCache;
-import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 
@@ -25,7 +25,6 @@ import org.chancery.engine.Engine;
 @Route("applied")
 @RolesAllowed("APPLICANT")
 public class ApplicationConfirmationView extends AbstractConsoleView implements HasUrlParameter<String> {
-
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;

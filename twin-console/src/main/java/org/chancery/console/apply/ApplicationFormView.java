@@ -10,11 +10,11 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.Map;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.form.FormPanel;
-import org.chancery.console.shell.ModelTextCache;
-import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelService;
 
@@ -25,7 +25,6 @@ import org.chancery.engine.ModelService;
 @Route("apply/form")
 @RolesAllowed("APPLICANT")
 public class ApplicationFormView extends AbstractConsoleView implements HasUrlParameter<String> {
-
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;

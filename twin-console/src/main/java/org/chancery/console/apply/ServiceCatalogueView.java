@@ -9,8 +9,8 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
-import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelService;
 
@@ -18,7 +18,6 @@ import org.chancery.engine.ModelService;
 @Route("apply")
 @RolesAllowed("APPLICANT")
 public class ServiceCatalogueView extends AbstractConsoleView {
-
 
     public ServiceCatalogueView(Engine engine) {
         super("services.title");
@@ -37,8 +36,8 @@ public class ServiceCatalogueView extends AbstractConsoleView {
     }
 
     private ListItem item(ModelService.Service service) {
-        RouterLink link =
-                new RouterLink(ModelTextCache.localize(service.titles(), getLocale()), ApplicationFormView.class, service.key());
+        RouterLink link = new RouterLink(
+                ModelTextCache.localize(service.titles(), getLocale()), ApplicationFormView.class, service.key());
         return new ListItem(new H2(link), new Paragraph(ModelTextCache.localize(service.summaries(), getLocale())));
     }
 }

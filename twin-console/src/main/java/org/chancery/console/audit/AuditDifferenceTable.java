@@ -9,7 +9,6 @@ import org.chancery.ledger.TextSanitizer;
 /** A table of the cells in which the live database differs from the ledger. */
 class AuditDifferenceTable extends DataTable {
 
-
     /** More rows are not useful on screen; the audit command lists them all. */
     private static final int MAX_ROWS = 500;
 

@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.KeyValueList;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.AbstractConsoleView;
-import org.chancery.console.shell.ShardUrls;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ShardSelector;
+import org.chancery.console.shell.ShardUrls;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
@@ -49,7 +49,12 @@ public class AuditView extends AbstractConsoleView implements BeforeEnterObserve
     private final NativeButton run;
     private transient Engine engine;
 
-    public AuditView(AuditRunner audit, ShardRegistry shards, ErrorMessages errors, DateTimeFormats time, UiChangeBroadcaster live) {
+    public AuditView(
+            AuditRunner audit,
+            ShardRegistry shards,
+            ErrorMessages errors,
+            DateTimeFormats time,
+            UiChangeBroadcaster live) {
         super("audit.title");
         this.audit = audit;
         this.errors = errors;
@@ -83,7 +88,8 @@ public class AuditView extends AbstractConsoleView implements BeforeEnterObserve
         UI ui = UI.getCurrent();
         Locale locale = getLocale();
         Engine audited = engine;
-        Optional<Instant> runningSince = audit.start(audited, CurrentUser.actor(), outcome -> onOutcome(ui, audited, outcome, locale));
+        Optional<Instant> runningSince =
+                audit.start(audited, CurrentUser.actor(), outcome -> onOutcome(ui, audited, outcome, locale));
         result.removeAll();
         if (runningSince.isPresent()) {
             String text = t("audit.taken.text", time.dateTime(runningSince.get(), locale));
@@ -128,7 +134,8 @@ public class AuditView extends AbstractConsoleView implements BeforeEnterObserve
         finish(
                 report.isConsistent()
                         ? new MessageBanner(MessageBanner.Kind.DONE, t("audit.agrees"), t("audit.agrees.text"))
-                        : new MessageBanner(MessageBanner.Kind.PROBLEM, t("audit.differs", count), t("audit.differs.text")));
+                        : new MessageBanner(
+                                MessageBanner.Kind.PROBLEM, t("audit.differs", count), t("audit.differs.text")));
         KeyValueList facts = new KeyValueList()
                 .addItem(t("audit.head"), String.valueOf(report.head()))
                 .addItem(t("audit.tables"), String.valueOf(report.tables()))

@@ -8,12 +8,12 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.List;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.KeyValueList;
-import org.chancery.console.shell.LabelledField;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.Actor;
 import org.chancery.engine.AuditReport.Difference;
 import org.chancery.engine.EngineException;
@@ -21,7 +21,6 @@ import org.chancery.engine.IntegrityService;
 
 /** Shows the progress of the background integrity scan and the differing cells, and offers to restore them. */
 class IntegrityPanel extends Section {
-
 
     private final transient IntegrityService integrity;
     private final transient ErrorMessages errors;
@@ -60,9 +59,11 @@ class IntegrityPanel extends Section {
         String lastScan = status.checked()
                 .map(at -> t("audit.round.at", time.dateTime(at, getLocale()), String.valueOf(status.rows())))
                 .orElseGet(() -> t("audit.round.none"));
-        KeyValueList list = new KeyValueList().addItem(t("audit.round"), status.isStale() ? t("audit.round.late", lastScan) : lastScan);
+        KeyValueList list = new KeyValueList()
+                .addItem(t("audit.round"), status.isStale() ? t("audit.round.late", lastScan) : lastScan);
         status.state()
-                .ifPresent(state -> list.addItem(t("audit.state", String.valueOf(state.size())), new Code(state.total())));
+                .ifPresent(
+                        state -> list.addItem(t("audit.state", String.valueOf(state.size())), new Code(state.total())));
         status.nodes().forEach((node, agreement) -> list.addItem(node, describe(agreement)));
         list.addClassName("across");
         return list;

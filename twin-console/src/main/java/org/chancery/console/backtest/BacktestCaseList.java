@@ -12,8 +12,8 @@ import com.vaadin.flow.component.html.UnorderedList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.DraftSession;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.BacktestService.CaseResult;
 import org.chancery.engine.BacktestService.Count;
 import org.chancery.engine.BacktestService.Difference;
@@ -30,7 +30,12 @@ class BacktestCaseList extends Section {
     private final transient BacktestFormatter formatter;
     private final String draft;
 
-    BacktestCaseList(WorkbenchContext context, DraftSession open, Run run, BacktestFormatter formatter, BacktestCaseQuery query) {
+    BacktestCaseList(
+            WorkbenchContext context,
+            DraftSession open,
+            Run run,
+            BacktestFormatter formatter,
+            BacktestCaseQuery query) {
         this.formatter = formatter;
         this.draft = open.id();
         setId("backtest-cases");
@@ -107,7 +112,10 @@ class BacktestCaseList extends Section {
             Span values = new Span(
                     difference.change().kind() == Kind.WITHHELD_DECISION
                             ? formatter.formatAfter(difference)
-                            : getTranslation("backtest.from-to", formatter.formatBefore(difference), formatter.formatAfter(difference)));
+                            : getTranslation(
+                                    "backtest.from-to",
+                                    formatter.formatBefore(difference),
+                                    formatter.formatAfter(difference)));
             values.addClassName("backtest-values");
             list.add(new ListItem(new Span(formatter.describe(difference.change()) + " "), values));
         }
@@ -119,10 +127,12 @@ class BacktestCaseList extends Section {
         Div footer = new Div(new Span(getTranslation("backtest.page", (page - 1) * PAGE_SIZE + 1, until, all)));
         footer.addClassName("backtest-foot");
         if (page > 1) {
-            footer.add(new Anchor(BacktestCaseQuery.url(draft, filter, page - 1), getTranslation("backtest.page.previous")));
+            footer.add(new Anchor(
+                    BacktestCaseQuery.url(draft, filter, page - 1), getTranslation("backtest.page.previous")));
         }
         if (until < all) {
-            footer.add(new Anchor(BacktestCaseQuery.url(draft, filter, page + 1), getTranslation("backtest.page.next")));
+            footer.add(
+                    new Anchor(BacktestCaseQuery.url(draft, filter, page + 1), getTranslation("backtest.page.next")));
         }
         Anchor csv = new Anchor("exports/backtest.csv?run=" + run.id(), getTranslation("backtest.csv"));
         csv.getElement().setAttribute("download", true);

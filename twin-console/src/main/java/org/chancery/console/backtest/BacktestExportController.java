@@ -2,8 +2,8 @@ package org.chancery.console.backtest;
 
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.reports.CsvBuilder;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.BacktestService.CaseResult;
 import org.chancery.engine.BacktestService.Difference;
@@ -34,7 +34,8 @@ class BacktestExportController {
     @GetMapping("/exports/backtest.csv")
     ResponseEntity<byte[]> cases(@RequestParam String run) {
         List<CaseResult> cases = engine.workbench().backtests().cases(CurrentUser.actor(), run);
-        CsvBuilder csv = new CsvBuilder().row("case", "filed", "verdict", "kind", "subject", "before", "after", "doubt", "fact");
+        CsvBuilder csv =
+                new CsvBuilder().row("case", "filed", "verdict", "kind", "subject", "before", "after", "doubt", "fact");
         for (CaseResult one : cases) {
             String submitted = LOCAL.format(one.submitted().atZone(time.zone()));
             for (Difference it : one.differences()) {
@@ -51,7 +52,16 @@ class BacktestExportController {
             }
             if (one.uncertainty().isPresent()) {
                 Uncertainty uncertainty = one.uncertainty().get();
-                csv.row(one.number(), submitted, one.verdict(), "", uncertainty.element(), "", "", uncertainty.reason(), uncertainty.fact());
+                csv.row(
+                        one.number(),
+                        submitted,
+                        one.verdict(),
+                        "",
+                        uncertainty.element(),
+                        "",
+                        "",
+                        uncertainty.reason(),
+                        uncertainty.fact());
             }
         }
         return ResponseEntity.ok()

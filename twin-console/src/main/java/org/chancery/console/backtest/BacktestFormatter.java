@@ -17,8 +17,8 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.BacktestService.Assumption;
 import org.chancery.engine.BacktestService.Change;
 import org.chancery.engine.BacktestService.Difference;
-import org.chancery.engine.BacktestService.Uncertainty;
 import org.chancery.engine.BacktestService.Kind;
+import org.chancery.engine.BacktestService.Uncertainty;
 import org.chancery.engine.DecisionModel;
 import org.chancery.engine.ModelFiles;
 
@@ -33,15 +33,18 @@ final class BacktestFormatter {
     private final List<DecisionModel> decisions = new ArrayList<>();
 
     /** @param texts the service's texts */
-    BacktestFormatter(ModelFiles active, ModelFiles draft, Map<String, String> texts, DateTimeFormats time, Locale locale) {
+    BacktestFormatter(
+            ModelFiles active, ModelFiles draft, Map<String, String> texts, DateTimeFormats time, Locale locale) {
         this.texts = texts;
         this.time = time;
         this.locale = locale;
         for (ModelFiles files : List.of(active, draft)) {
-            files.filterBySuffix(".bpmn").values().stream().map(BpmnElementNames::parse).forEach(diagram -> {
-                names.putAll(diagram.names());
-                flows.putAll(diagram.flows());
-            });
+            files.filterBySuffix(".bpmn").values().stream()
+                    .map(BpmnElementNames::parse)
+                    .forEach(diagram -> {
+                        names.putAll(diagram.names());
+                        flows.putAll(diagram.flows());
+                    });
             decisions.addAll(0, DecisionModel.parseAll(files));
         }
     }

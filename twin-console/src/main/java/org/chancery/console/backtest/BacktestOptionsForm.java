@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.HtmlCheckbox;
+import org.chancery.console.shell.HtmlSelect;
 import org.chancery.engine.BacktestService;
 
 /** A form for selecting the past cases to backtest. */
@@ -37,13 +37,14 @@ class BacktestOptionsForm extends Div {
         periods.put(ALL_TIME, getTranslation("backtest.period.ever"));
         Map<String, String> numbers = new LinkedHashMap<>();
         IntStream.of(100, 1_000, BacktestService.MAX_CASES)
-                .forEach(maxCases -> numbers.put(String.valueOf(maxCases), getTranslation("backtest.most.newest", maxCases)));
+                .forEach(maxCases ->
+                        numbers.put(String.valueOf(maxCases), getTranslation("backtest.most.newest", maxCases)));
         HtmlSelect period = new HtmlSelect(periods, "365");
         HtmlSelect maxCases = new HtmlSelect(numbers, "1000");
         start.setId("backtest-start");
         start.addClassNames("action", "primary");
-        start.addClickListener(click ->
-                onStart.accept(new Options(Integer.parseInt(period.value()), Integer.parseInt(maxCases.value()), includeOpen)));
+        start.addClickListener(click -> onStart.accept(
+                new Options(Integer.parseInt(period.value()), Integer.parseInt(maxCases.value()), includeOpen)));
         add(
                 labelled("period", period),
                 labelled("most", maxCases),

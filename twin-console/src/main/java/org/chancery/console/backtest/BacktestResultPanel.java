@@ -10,10 +10,10 @@ import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import java.util.function.Function;
 import org.chancery.console.reports.StatisticsFormatter;
-import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.DataTable;
-import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.workbench.DraftSession;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.BacktestService.Count;
 import org.chancery.engine.BacktestService.Result;
 import org.chancery.engine.BacktestService.Run;
@@ -24,7 +24,8 @@ class BacktestResultPanel extends Div {
     private static final int MAX_ROWS = 50;
 
     /** @param justFinished whether the run has just finished while the user was watching */
-    BacktestResultPanel(WorkbenchContext context, DraftSession draft, Run run, BacktestCaseQuery query, boolean justFinished) {
+    BacktestResultPanel(
+            WorkbenchContext context, DraftSession draft, Run run, BacktestCaseQuery query, boolean justFinished) {
         Result result = run.result().orElseThrow();
         BacktestFormatter formatter = new BacktestFormatter(
                 context.workbench().drafts().files(draft.actor(), run.baseline()),
@@ -53,9 +54,16 @@ class BacktestResultPanel extends Div {
                 counts,
                 "kinds",
                 result.kinds(),
-                change -> new Anchor(BacktestCaseQuery.url(draft.id(), BacktestCaseQuery.key(change), 1), formatter.describe(change)));
-        addCountTable(uncertainties, "doubts", result.uncertainties(), uncertainty -> new Span(formatter.describe(uncertainty)));
-        addCountTable(uncertainties, "assumed", result.assumptions(), assumption -> new Span(formatter.describe(assumption)));
+                change -> new Anchor(
+                        BacktestCaseQuery.url(draft.id(), BacktestCaseQuery.key(change), 1),
+                        formatter.describe(change)));
+        addCountTable(
+                uncertainties,
+                "doubts",
+                result.uncertainties(),
+                uncertainty -> new Span(formatter.describe(uncertainty)));
+        addCountTable(
+                uncertainties, "assumed", result.assumptions(), assumption -> new Span(formatter.describe(assumption)));
         counts.add(uncertainties);
         add(counts);
         if (result.summary().changed() + result.summary().undecided() > 0) {
@@ -77,8 +85,9 @@ class BacktestResultPanel extends Div {
                 List.of(getTranslation("backtest." + name + ".column"), getTranslation("backtest.column.cases")));
         counts.stream()
                 .limit(MAX_ROWS)
-                .forEach(count ->
-                        rows.addRow(formatter.apply(count.item()), new Span(new StatisticsFormatter(getLocale()).count(count.cases()))));
+                .forEach(count -> rows.addRow(
+                        formatter.apply(count.item()),
+                        new Span(new StatisticsFormatter(getLocale()).count(count.cases()))));
         Section section = new Section(new H2(title), rows);
         if (counts.size() > MAX_ROWS) {
             section.add(new Paragraph(getTranslation("backtest.more", counts.size() - MAX_ROWS)));

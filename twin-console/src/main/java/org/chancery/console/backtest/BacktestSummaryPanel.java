@@ -4,15 +4,14 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import java.time.Duration;
 import java.util.Optional;
-import org.chancery.console.reports.StatisticsFormatter;
 import org.chancery.console.reports.MetricTiles;
+import org.chancery.console.reports.StatisticsFormatter;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.BacktestService.Summary;
 import org.chancery.engine.BacktestService.Verdict;
 
 /** Summarises a backtest in one sentence and five counts. */
 public class BacktestSummaryPanel extends Div {
-
 
     public BacktestSummaryPanel(Summary summary) {
         this(summary, Optional.empty());
@@ -40,8 +39,7 @@ public class BacktestSummaryPanel extends Div {
         if (summary.changed() == 0 && summary.undecided() == 0) {
             return getTranslation("backtest.headline.none", summary.cases());
         }
-        StringBuilder text =
-                new StringBuilder(getTranslation("backtest.headline", summary.changed(), summary.cases()));
+        StringBuilder text = new StringBuilder(getTranslation("backtest.headline", summary.changed(), summary.cases()));
         fullResult.filter(result -> summary.changed() > 0).ifPresent(result -> {
             text.append(getTranslation("backtest.headline.outcomes", result.outcomes()));
             result.median()

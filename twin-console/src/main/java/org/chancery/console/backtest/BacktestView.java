@@ -15,12 +15,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.BacktestService.Run;
 import org.chancery.engine.EngineException;
@@ -78,7 +78,8 @@ public class BacktestView extends AbstractDraftView {
     /** @param moveFocus whether the user is waiting for the run, so that focus should move to it */
     private void show(Optional<Run> last, boolean moveFocus) {
         results.removeAll();
-        form.setStartEnabled(last.filter(run -> run.state() == BacktestService.State.RUNNING).isEmpty());
+        form.setStartEnabled(
+                last.filter(run -> run.state() == BacktestService.State.RUNNING).isEmpty());
         if (last.isEmpty()) {
             Paragraph none = new Paragraph(t("backtest.none"));
             none.addClassName("empty");
@@ -88,10 +89,14 @@ public class BacktestView extends AbstractDraftView {
         Run run = last.get();
         switch (run.state()) {
             case RUNNING -> showProgress(run, moveFocus);
-            case FINISHED -> results.add(new BacktestResultPanel(context, draft, run, BacktestCaseQuery.of(this::parameter), moveFocus));
+            case FINISHED ->
+                results.add(
+                        new BacktestResultPanel(context, draft, run, BacktestCaseQuery.of(this::parameter), moveFocus));
             case CANCELLED, FAILED -> {
                 results.add(new MessageBanner(
-                        run.state() == BacktestService.State.FAILED ? MessageBanner.Kind.PROBLEM : MessageBanner.Kind.NOTE,
+                        run.state() == BacktestService.State.FAILED
+                                ? MessageBanner.Kind.PROBLEM
+                                : MessageBanner.Kind.NOTE,
                         t("backtest." + run.state()),
                         t("backtest." + run.state() + ".text", run.done(), run.total())));
                 if (moveFocus) {

@@ -17,7 +17,6 @@ import org.chancery.engine.ProcessAdminService.Reason;
 /** A form for one operator action: describes its effect, asks for a reason and shows errors without losing input. */
 public class AdminActionForm extends Section {
 
-
     private final transient ProcessAdminContext context;
     private final H2 heading;
     private final Div problem = new Div();
@@ -63,7 +62,9 @@ public class AdminActionForm extends Section {
     /** Displays a previously chosen reason instead of asking for one. */
     AdminActionForm withReason(Reason given) {
         fixedReason = Optional.of(given);
-        replace(reason, new KeyValueList().addItem(getTranslation("act.ground"), getTranslation("act.ground." + given)));
+        replace(
+                reason,
+                new KeyValueList().addItem(getTranslation("act.ground"), getTranslation("act.ground." + given)));
         return this;
     }
 
@@ -91,7 +92,9 @@ public class AdminActionForm extends Section {
         problem.removeAll();
         if (fixedReason.isEmpty() && reason.value().isEmpty()) {
             showError(getTranslation("act.ground.missing"));
-        } else if (confirmationField.filter(typed -> !typed.value().equalsIgnoreCase(confirmationWord)).isPresent()) {
+        } else if (confirmationField
+                .filter(typed -> !typed.value().equalsIgnoreCase(confirmationWord))
+                .isPresent()) {
             showError(getTranslation("act.word.missing", confirmationWord));
         } else {
             try {

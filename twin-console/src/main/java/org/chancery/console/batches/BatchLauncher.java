@@ -35,7 +35,8 @@ public record BatchLauncher(ProcessAdminContext context, Div container) {
         try {
             DryRun dryRun = context.adminService().dryRun(CurrentUser.actor(), request);
             if (dryRun.items().isEmpty()) {
-                container.add(new MessageBanner(MessageBanner.Kind.NOTE, t("dry-run.nothing"), t("dry-run.nothing.text")));
+                container.add(
+                        new MessageBanner(MessageBanner.Kind.NOTE, t("dry-run.nothing"), t("dry-run.nothing.text")));
             } else {
                 AdminActionForm form = form(dryRun, service, locale).forDefinition(definitionId);
                 reason.ifPresent(form::withReason);
@@ -57,7 +58,8 @@ public record BatchLauncher(ProcessAdminContext context, Div container) {
         KeyValueList details = new BatchRequestDetails(context, dryRun.request(), service, locale)
                 .addItem(
                         t("dry-run.count"),
-                        ProcessAdminContext.styled(new Span(t("batch.number", dryRun.items().size())), "dry-count"));
+                        ProcessAdminContext.styled(
+                                new Span(t("batch.number", dryRun.items().size())), "dry-count"));
         if (dryRun.remaining() > 0) {
             details.addItem(t("dry-run.left"), t("batch.number", dryRun.remaining()));
         }

@@ -11,18 +11,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.KeyValueList;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.ModelService;
-import org.chancery.engine.ProcessAdminService.BatchAction;
 import org.chancery.engine.ProcessAdminService.Batch;
+import org.chancery.engine.ProcessAdminService.BatchAction;
+import org.chancery.engine.ProcessAdminService.BatchControl;
 import org.chancery.engine.ProcessAdminService.DryRun;
 import org.chancery.engine.ProcessAdminService.Failure;
 import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.ProcessAdminService.State;
-import org.chancery.engine.ProcessAdminService.BatchControl;
 
 /** Shows a batch as it runs. Only changed parts are redrawn, so that buttons do not vanish during a click. */
 class BatchPanel extends Div {
@@ -66,13 +66,14 @@ class BatchPanel extends Div {
         List<Failure> failures = context.adminService().failures(CurrentUser.actor(), id);
         List<BatchControl> possible = Stream.of(BatchControl.values())
                 .filter(control -> canStart(batch.request().act()))
-                .filter(control -> control.isAllowedIn(batch.state()) && (control != BatchControl.REPEAT || !failures.isEmpty()))
+                .filter(control ->
+                        control.isAllowedIn(batch.state()) && (control != BatchControl.REPEAT || !failures.isEmpty()))
                 .toList();
         if (!possible.equals(offered)) {
             offered = possible;
             buttons.removeAll();
-            possible.forEach(
-                    control -> buttons.add(ProcessAdminContext.actionButton(getTranslation("batch.steer." + control), () -> openControlForm(batch, control))));
+            possible.forEach(control -> buttons.add(ProcessAdminContext.actionButton(
+                    getTranslation("batch.steer." + control), () -> openControlForm(batch, control))));
         }
         if (!failures.equals(listed)) {
             listed = failures;
@@ -109,7 +110,11 @@ class BatchPanel extends Div {
             next.add(ProcessAdminContext.actionButton(
                     getTranslation(key),
                     () -> new BatchLauncher(context, formArea)
-                            .open(request, after.service(), findDefinitionId(after).orElse(""), reason)));
+                            .open(
+                                    request,
+                                    after.service(),
+                                    findDefinitionId(after).orElse(""),
+                                    reason)));
         }
     }
 
@@ -123,7 +128,8 @@ class BatchPanel extends Div {
                 },
                 new Paragraph(getTranslation("batch.steer." + control + ".text")));
         // both approvers must record the same reason for all cases
-        boolean fixedReason = control == BatchControl.REPEAT && batch.request().act().recordsDeviations();
+        boolean fixedReason =
+                control == BatchControl.REPEAT && batch.request().act().recordsDeviations();
         (fixedReason ? form.withReason(batch.ground()) : form).openIn(formArea);
     }
 
@@ -137,7 +143,8 @@ class BatchPanel extends Div {
         Optional<String> definition = findDefinitionId(batch);
         failures.stream()
                 .limit(MAX_FAILURES)
-                .forEach(failure -> rows.addRow(link(failure.caseNumber()), new Span(failureMessage(failure, definition))));
+                .forEach(failure ->
+                        rows.addRow(link(failure.caseNumber()), new Span(failureMessage(failure, definition))));
         failed.add(new H2(title), rows);
         if (failures.size() > MAX_FAILURES) {
             failed.add(new Paragraph(getTranslation("batch.more", failures.size() - MAX_FAILURES)));

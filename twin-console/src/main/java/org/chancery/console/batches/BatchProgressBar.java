@@ -8,7 +8,6 @@ import org.chancery.engine.ProcessAdminService.Batch;
 /** Shows a batch's progress as a bar and as text. */
 class BatchProgressBar extends Div {
 
-
     private final Element bar = new Element("progress");
     private final Span label = new Span();
 

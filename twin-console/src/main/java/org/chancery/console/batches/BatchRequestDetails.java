@@ -10,7 +10,6 @@ import org.chancery.engine.ProcessAdminService.Request;
 /** Describes a batch request, in the same way before and after it is started. */
 class BatchRequestDetails extends KeyValueList {
 
-
     BatchRequestDetails(ProcessAdminContext context, Request request, String service, Locale locale) {
         addItem(getTranslation("batch.act"), getTranslation("batch.act." + request.act()));
         addItem(getTranslation("batch.service"), context.serviceTitle(service, locale));
@@ -22,7 +21,9 @@ class BatchRequestDetails extends KeyValueList {
                                 ProcessAdminContext.url("incidents", "cause", request.subject()),
                                 new Code(request.subject())));
             case MIGRATE ->
-                addItem(getTranslation("batch.version"), getTranslation("batch.versions", request.from(), request.to()));
+                addItem(
+                        getTranslation("batch.version"),
+                        getTranslation("batch.versions", request.from(), request.to()));
             case PROPOSE, CONFIRM ->
                 addItem(
                         getTranslation("batch.migration"),

@@ -12,9 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ProcessAdminService.Batch;
@@ -24,7 +24,6 @@ import org.chancery.engine.ShardRegistry;
 @Route("batches")
 @RolesAllowed({"PROCESS_OPERATOR", "AUDITOR", "ADMINISTRATOR"})
 public class BatchesView extends AbstractConsoleView implements BeforeEnterObserver {
-
 
     private final transient ProcessAdminContext context;
     private final Div content = new Div();
@@ -48,7 +47,10 @@ public class BatchesView extends AbstractConsoleView implements BeforeEnterObser
     public void beforeEnter(BeforeEnterEvent event) {
         header.removeAll();
         content.removeAll();
-        event.getLocation().getQueryParameters().getSingleParameter("id").ifPresentOrElse(this::showBatch, this::showAll);
+        event.getLocation()
+                .getQueryParameters()
+                .getSingleParameter("id")
+                .ifPresentOrElse(this::showBatch, this::showAll);
     }
 
     private void showBatch(String id) {
@@ -97,7 +99,8 @@ public class BatchesView extends AbstractConsoleView implements BeforeEnterObser
                     text(services.computeIfAbsent(batch.service(), key -> context.serviceTitle(key, getLocale()))),
                     new Div(
                             new Div(context.personName(batch.by(), this)),
-                            ProcessAdminContext.styled(text(context.time().dateTime(batch.at(), getLocale())), "muted")),
+                            ProcessAdminContext.styled(
+                                    text(context.time().dateTime(batch.at(), getLocale())), "muted")),
                     ProcessAdminContext.styled(text(t("batch.state." + batch.state())), "tag"),
                     bars.get(batch.id()));
         }

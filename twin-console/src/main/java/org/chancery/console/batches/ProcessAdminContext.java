@@ -9,14 +9,15 @@ import com.vaadin.flow.router.QueryParameters;
 import java.util.Locale;
 import java.util.Map;
 import org.chancery.console.security.DisplayNameResolver;
-import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ProcessAdminService;
 
 /** Services and name lookups shared by the process administration views. */
-public record ProcessAdminContext(Engine engine, ModelTextCache texts, ErrorMessages errors, DisplayNameResolver people, DateTimeFormats time) {
+public record ProcessAdminContext(
+        Engine engine, ModelTextCache texts, ErrorMessages errors, DisplayNameResolver people, DateTimeFormats time) {
 
     public ProcessAdminService adminService() {
         return engine.backOffice().processAdmin();

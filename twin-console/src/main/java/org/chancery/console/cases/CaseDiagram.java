@@ -10,7 +10,6 @@ import org.chancery.engine.Engine;
 /** Shows a case's model with its current and completed elements. */
 class CaseDiagram extends Div {
 
-
     private final transient Engine engine;
     private final transient ModelTextCache texts;
     private BpmnViewer diagram;

@@ -13,7 +13,6 @@ import org.chancery.engine.CaseService;
 /** Shows the data entered and decided in a case, as far as the user may see it. */
 class CaseFieldsPanel extends Section {
 
-
     private final transient ModelTextCache texts;
 
     CaseFieldsPanel(ModelTextCache texts) {
@@ -32,7 +31,8 @@ class CaseFieldsPanel extends Section {
     }
 
     KeyValueList fieldList(String definitionId, List<CaseService.Field> fields) {
-        FieldValueFormatter values = new FieldValueFormatter(texts.get(definitionId, getLocale()), this::getTranslation);
+        FieldValueFormatter values =
+                new FieldValueFormatter(texts.get(definitionId, getLocale()), this::getTranslation);
         KeyValueList list = new KeyValueList();
         for (CaseService.Field field : fields) {
             String label = ModelTextCache.localize(field.labels(), getLocale());

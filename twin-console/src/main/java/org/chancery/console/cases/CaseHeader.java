@@ -4,15 +4,14 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Paragraph;
-import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.ShardUrls;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.ShardRegistry;
 
 /** Shows a case's title, public status and dates. */
 class CaseHeader extends Div {
-
 
     private final transient ShardRegistry shards;
     private final transient DateTimeFormats time;
@@ -35,9 +34,10 @@ class CaseHeader extends Div {
                 .ifPresentOrElse(
                         ended -> dates.addItem(getTranslation("case.ended"), time.dateTime(ended, getLocale())),
                         () -> summary.promised()
-                                .ifPresent(
-                                        by -> dates.addItem(getTranslation("case.promised"), time.longDate(by, getLocale()))));
-        summary.statutory().ifPresent(by -> dates.addItem(getTranslation("case.statutory"), time.longDate(by, getLocale())));
+                                .ifPresent(by -> dates.addItem(
+                                        getTranslation("case.promised"), time.longDate(by, getLocale()))));
+        summary.statutory()
+                .ifPresent(by -> dates.addItem(getTranslation("case.statutory"), time.longDate(by, getLocale())));
         if (shards.all().size() > 1) {
             ShardUrls address = new ShardUrls(shards.shardOf(summary.number()));
             dates.addItem(getTranslation("shard.title"), new Anchor(address.url("ledger"), address.shard()));

@@ -17,8 +17,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.chancery.console.security.DisplayNameResolver;
-import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 
@@ -27,7 +27,6 @@ import org.chancery.engine.Engine;
  * internal states) are collapsed.
  */
 class CaseHistoryList extends Div {
-
 
     /** URL parameter that selects the case's state after a given entry. */
     static final String AT_PARAMETER = "at";
@@ -127,7 +126,8 @@ class CaseHistoryList extends Div {
         Anchor receipt = new Anchor(other.receiptUrl(), getTranslation("trail.other.receipt"));
         receipt.getElement().setAttribute("download", other.shard() + "-" + entry + ".receipt");
         receipt.setRouterIgnore(true);
-        Div links = new Div(new Anchor(other.ledgerUrl(), getTranslation("trail.other", entry, other.shard())), receipt);
+        Div links =
+                new Div(new Anchor(other.ledgerUrl(), getTranslation("trail.other", entry, other.shard())), receipt);
         links.addClassName("links");
         return links;
     }
@@ -157,7 +157,8 @@ class CaseHistoryList extends Div {
             return getTranslation("person.engine");
         }
         Locale locale = getLocale();
-        String name = people.name(step.actor(), locale).orElseGet(() -> getTranslation(people.placeholderKey(step.actor())));
+        String name =
+                people.name(step.actor(), locale).orElseGet(() -> getTranslation(people.placeholderKey(step.actor())));
         String organisation = step.organisation();
         return organisation.isEmpty() ? name : getTranslation("person.of", name, getTranslation("org." + organisation));
     }

@@ -17,10 +17,10 @@ import jakarta.annotation.security.PermitAll;
 import java.util.List;
 import java.util.Map;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.DateTimeFormats;
-import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseService;
@@ -64,7 +64,10 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
     public void beforeEnter(BeforeEnterEvent event) {
         QueryParameters parameters = event.getLocation().getQueryParameters();
         query = parameters.getSingleParameter("q").orElse("");
-        page = parameters.getSingleParameter("page").map(CaseListView::parsePage).orElse(0);
+        page = parameters
+                .getSingleParameter("page")
+                .map(CaseListView::parsePage)
+                .orElse(0);
         search.setValue(query);
         refresh();
     }
@@ -87,7 +90,8 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
     private void refresh() {
         list.removeAll();
         // fetch one extra row to detect a next page
-        List<CaseService.Summary> found = engine.cases().list(CurrentUser.actor(), query, page * PAGE_SIZE, PAGE_SIZE + 1);
+        List<CaseService.Summary> found =
+                engine.cases().list(CurrentUser.actor(), query, page * PAGE_SIZE, PAGE_SIZE + 1);
         if (found.isEmpty()) {
             list.add(emptyState());
             return;
@@ -118,7 +122,9 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
                 text(summary.title().isEmpty() ? "–" : summary.title()),
                 new CaseStatusTag(summary),
                 text(time.dateTime(summary.started(), getLocale())),
-                text(summary.promised().map(by -> time.longDate(by, getLocale())).orElse("–")));
+                text(summary.promised()
+                        .map(by -> time.longDate(by, getLocale()))
+                        .orElse("–")));
     }
 
     private Div pager(boolean more) {

@@ -8,18 +8,17 @@ import com.vaadin.flow.component.html.Section;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 
 /** Shows the model, current position and history of a task's case next to the task. Refreshes automatically. */
 public class CaseProgressPanel extends Section {
-
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;
@@ -33,7 +32,12 @@ public class CaseProgressPanel extends Section {
     private transient Optional<List<CaseService.Step>> shown = Optional.empty();
 
     public CaseProgressPanel(
-            Engine engine, ModelTextCache texts, DateTimeFormats time, DisplayNameResolver people, UiChangeBroadcaster live, String number) {
+            Engine engine,
+            ModelTextCache texts,
+            DateTimeFormats time,
+            DisplayNameResolver people,
+            UiChangeBroadcaster live,
+            String number) {
         this.engine = engine;
         this.texts = texts;
         this.time = time;
@@ -68,7 +72,8 @@ public class CaseProgressPanel extends Section {
 
     private void render(CaseService.View view, List<CaseService.Step> latestSteps) {
         String definition = view.definitionId();
-        BpmnElementClassifier elements = BpmnElementClassifier.parse(engine.models().diagram(definition));
+        BpmnElementClassifier elements =
+                BpmnElementClassifier.parse(engine.models().diagram(definition));
         diagram.show(view);
         String current = view.tokens().stream()
                 .filter(token -> !elements.isPassive(token))
@@ -80,6 +85,7 @@ public class CaseProgressPanel extends Section {
                 .map(version -> getTranslation("papers.model", current, version.key(), version.version()))
                 .orElse(current));
         steps.removeAll();
-        steps.add(new CaseHistoryList(number, CaseView.NOW, definition, elements, latestSteps, texts, time, people, engine));
+        steps.add(new CaseHistoryList(
+                number, CaseView.NOW, definition, elements, latestSteps, texts, time, people, engine));
     }
 }

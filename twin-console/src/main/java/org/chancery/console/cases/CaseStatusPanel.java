@@ -9,17 +9,16 @@ import com.vaadin.flow.router.RouterLink;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.inbox.InboxView;
-import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.UserTaskService;
 
 /** Describes a case's current steps and links to the user's tasks in it. */
 class CaseStatusPanel extends Div {
-
 
     private final transient ModelTextCache texts;
 
@@ -29,7 +28,11 @@ class CaseStatusPanel extends Div {
     }
 
     /** @param current whether the current state is shown, rather than a past one */
-    void show(CaseService.View view, BpmnElementClassifier elements, List<UserTaskService.Task> userTasks, boolean current) {
+    void show(
+            CaseService.View view,
+            BpmnElementClassifier elements,
+            List<UserTaskService.Task> userTasks,
+            boolean current) {
         removeAll();
         add(new H2(getTranslation(current ? "case.where" : "case.past.where")));
         Locale locale = getLocale();

@@ -6,7 +6,6 @@ import org.chancery.engine.CaseService;
 /** A tag that shows a case's public status. */
 public class CaseStatusTag extends Span {
 
-
     public CaseStatusTag(CaseService.Status status) {
         addClassNames(
                 "tag", "tag-" + status.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-'));

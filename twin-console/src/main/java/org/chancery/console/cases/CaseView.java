@@ -12,27 +12,27 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.PermitAll;
 import java.util.List;
-import org.chancery.console.security.DisplayNameResolver;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.city.CaseEvidenceController;
 import org.chancery.console.city.CaseEvidencePanel;
-import org.chancery.console.sla.SlaPanel;
-import org.chancery.console.sla.SlaPanelFactory;
-import org.chancery.console.erasures.ErasureFormatter;
-import org.chancery.console.erasures.ApplicantErasurePanel;
 import org.chancery.console.documents.DocumentPanelFactory;
+import org.chancery.console.erasures.ApplicantErasurePanel;
+import org.chancery.console.erasures.ErasureFormatter;
 import org.chancery.console.ratings.ApplicantRatingPanel;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ModelTextCache;
-import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.TermNameResolver;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.sla.SlaPanel;
+import org.chancery.console.sla.SlaPanelFactory;
+import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.UserTaskService;
 
@@ -41,11 +41,15 @@ import org.chancery.engine.UserTaskService;
 @PermitAll
 public class CaseView extends AbstractConsoleView implements HasUrlParameter<String> {
 
-
     /** Selects the current state of a case. */
     static final long NOW = -1;
 
-    private record ViewState(long at, CaseService.View view, List<CaseService.Step> steps, List<UserTaskService.Task> userTasks, CaseCertificationService.Certification certification) {
+    private record ViewState(
+            long at,
+            CaseService.View view,
+            List<CaseService.Step> steps,
+            List<UserTaskService.Task> userTasks,
+            CaseCertificationService.Certification certification) {
 
         ViewState withCertification(CaseCertificationService.Certification other) {
             return new ViewState(at, view, steps, userTasks, other);
@@ -117,7 +121,19 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         where.addClassName("where");
         Div below = new Div(fields, history);
         below.addClassName("below");
-        add(back, historyBanner, header, clock, rating, rated, where, evidence, certificationSection, documents, below, erasurePanel);
+        add(
+                back,
+                historyBanner,
+                header,
+                clock,
+                rating,
+                rated,
+                where,
+                evidence,
+                certificationSection,
+                documents,
+                below,
+                erasurePanel);
         live.subscribe(this, this::refresh);
     }
 
@@ -158,9 +174,17 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         rating.show(view.summary(), at == NOW);
         rated.show(number);
         List<CaseService.Step> steps = engine.cases().auditTrail(CurrentUser.actor(), number);
-        List<UserTaskService.Task> userTasks = at == NOW ? engine.tasks().inbox(CurrentUser.actor(), number) : List.of();
-        CaseCertificationService.Certification certification = at == NOW || shown == null ? engine.certifications().get(CurrentUser.actor(), number) : shown.certification();
-        ViewState now = new ViewState(at, view, steps, userTasks, shown == null ? certification : certification.stabilize(shown.certification()));
+        List<UserTaskService.Task> userTasks =
+                at == NOW ? engine.tasks().inbox(CurrentUser.actor(), number) : List.of();
+        CaseCertificationService.Certification certification = at == NOW || shown == null
+                ? engine.certifications().get(CurrentUser.actor(), number)
+                : shown.certification();
+        ViewState now = new ViewState(
+                at,
+                view,
+                steps,
+                userTasks,
+                shown == null ? certification : certification.stabilize(shown.certification()));
         ViewState before = shown;
         shown = now;
         if (before == null || !now.equals(before.withCertification(now.certification()))) {
@@ -179,7 +203,8 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         header.show(view.summary());
         clock.show(now.at() == NOW ? number : "");
         diagram.show(view);
-        BpmnElementClassifier elements = BpmnElementClassifier.parse(engine.models().diagram(view.definitionId()));
+        BpmnElementClassifier elements =
+                BpmnElementClassifier.parse(engine.models().diagram(view.definitionId()));
         status.show(view, elements, now.userTasks(), now.at() == NOW);
         fields.show(view);
         evidence.show(number);
@@ -188,7 +213,8 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         history.add(
                 new H2(t("trail.title")),
                 proofPageLink(),
-                new CaseHistoryList(number, now.at(), view.definitionId(), elements, now.steps(), texts, time, people, engine));
+                new CaseHistoryList(
+                        number, now.at(), view.definitionId(), elements, now.steps(), texts, time, people, engine));
     }
 
     /**
@@ -220,12 +246,20 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
     }
 
     private void showCertification(CaseService.View view, CaseCertificationService.Certification now) {
-        TermNameResolver names = new TermNameResolver(view.definitionId(), texts, time, getLocale(), this::getTranslation);
+        TermNameResolver names =
+                new TermNameResolver(view.definitionId(), texts, time, getLocale(), this::getTranslation);
         certificationPanel.show(
                 number,
                 now,
                 new DeviationItem.Context(
-                        engine.certifications(), number, view.definitionId(), errors, time, people, unsentReasons, names));
+                        engine.certifications(),
+                        number,
+                        view.definitionId(),
+                        errors,
+                        time,
+                        people,
+                        unsentReasons,
+                        names));
     }
 
     private Paragraph proofPageLink() {

@@ -9,15 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.WitnessProgress;
 import org.chancery.engine.WitnessProgress.CheckSummary;
 import org.chancery.ledger.CheckerFailure;
 
 /** Shows, per witness, how far it has cosigned the log and checked a case, and when. */
 class CaseWitnessTable extends Div {
-
 
     private final transient DateTimeFormats time;
 
@@ -31,7 +30,8 @@ class CaseWitnessTable extends Div {
     CaseWitnessTable(List<WitnessProgress> witnesses, DateTimeFormats time) {
         this.time = time;
         addClassName("witnessed");
-        DataTable rows = new DataTable(t("seal.witnesses"), List.of(t("seal.witness"), t("seal.cosigned"), t("seal.judged")));
+        DataTable rows =
+                new DataTable(t("seal.witnesses"), List.of(t("seal.witness"), t("seal.cosigned"), t("seal.judged")));
         witnesses.forEach(item -> rows.addRow(new Span(item.witness()), cosignatureCell(item), conformanceCell(item)));
         add(new H3(t("seal.witnesses")), rows);
     }
@@ -53,7 +53,9 @@ class CaseWitnessTable extends Div {
     private Div conformanceCell(WitnessProgress item) {
         return cell(
                 indicator(item),
-                item.checkSummary().map(statement -> describeStatement(item, statement)).orElseGet(() -> t("seal.judged.none")),
+                item.checkSummary()
+                        .map(statement -> describeStatement(item, statement))
+                        .orElseGet(() -> t("seal.judged.none")),
                 item.checkSummary().map(CheckSummary::at),
                 item.checkerFailure().map(this::describeFailure));
     }
@@ -92,8 +94,8 @@ class CaseWitnessTable extends Div {
     private Div cell(Indicator indicator, String text, Optional<Instant> at, Optional<String> reason) {
         Paragraph statement = new Paragraph(text);
         statement.addClassNames("mark", "mark-" + indicator.name().toLowerCase(Locale.ROOT));
-        Paragraph when =
-                new Paragraph(at.map(item -> time.dateTimeWithSeconds(item, getLocale())).orElse("–"));
+        Paragraph when = new Paragraph(
+                at.map(item -> time.dateTimeWithSeconds(item, getLocale())).orElse("–"));
         when.addClassName("muted");
         Div cell = new Div(statement, when);
         reason.map(Paragraph::new).ifPresent(cell::add);

@@ -9,15 +9,14 @@ import com.vaadin.flow.component.html.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.ledger.CertificationStatus;
 
 /** Shows a case's certification: the signatures with their times, the findings and who recorded them. */
 class CertificationPanel extends Div {
-
 
     private final transient DateTimeFormats time;
 
@@ -50,7 +49,9 @@ class CertificationPanel extends Div {
             add(findings);
         }
         showFindings(certification.findings(), context);
-        if (!certification.witnesses().isEmpty()) { // last, so that new signatures do not move a field while the user is typing
+        if (!certification
+                .witnesses()
+                .isEmpty()) { // last, so that new signatures do not move a field while the user is typing
             add(new CaseWitnessTable(certification.witnesses(), time));
         }
     }
@@ -81,9 +82,13 @@ class CertificationPanel extends Div {
             case DEVIATED, NOT_JUDGED -> MessageBanner.Kind.PROBLEM;
             case UNREAD, OPEN, AWAITING, NO_POLICY -> MessageBanner.Kind.NOTE;
         };
-        String since =
-                certification.status().since().map(at -> time.dateTimeWithSeconds(at, getLocale())).orElse("");
-        MessageBanner banner = new MessageBanner(kind, t("seal." + certification.state(), since), t("seal." + certification.state() + ".text"));
+        String since = certification
+                .status()
+                .since()
+                .map(at -> time.dateTimeWithSeconds(at, getLocale()))
+                .orElse("");
+        MessageBanner banner = new MessageBanner(
+                kind, t("seal." + certification.state(), since), t("seal." + certification.state() + ".text"));
         banner.getElement().setAttribute("role", "status"); // a permanent status, not an alert
         banner.getElement().setAttribute("data-seal", certification.state().name());
         return banner;

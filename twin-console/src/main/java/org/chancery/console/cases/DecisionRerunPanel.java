@@ -11,18 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.diagram.DecisionTableViewer;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.DecisionModel;
+import org.chancery.engine.DecisionReevaluation;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.DecisionReevaluation;
 
 /** A button that re-evaluates a recorded decision, and the result. */
 class DecisionRerunPanel extends Div {
-
 
     private final transient Engine engine;
     private final transient Map<String, String> texts;
@@ -39,10 +38,14 @@ class DecisionRerunPanel extends Div {
         NativeButton rerunButton = new NativeButton(getTranslation("rerun.start"), click -> {
             result.removeAll();
             try {
-                show(engine.cases().reevaluateDecisions(CurrentUser.actor(), number, leaf).get(decisionIndex));
+                show(engine.cases()
+                        .reevaluateDecisions(CurrentUser.actor(), number, leaf)
+                        .get(decisionIndex));
             } catch (EngineException error) {
                 result.add(new MessageBanner(
-                        MessageBanner.Kind.PROBLEM, getTranslation("rerun.failed"), getTranslation("rerun.failed.text")));
+                        MessageBanner.Kind.PROBLEM,
+                        getTranslation("rerun.failed"),
+                        getTranslation("rerun.failed.text")));
             }
         });
         rerunButton.addClassName("link");
@@ -70,15 +73,16 @@ class DecisionRerunPanel extends Div {
                         getTranslation("rerun." + rerun.finding()),
                         getTranslation("rerun." + rerun.finding() + ".text", title, rerun.version())),
                 details(rerun, table));
-        table.ifPresent(
-                decision -> result.add(new NativeDetails(getTranslation("rerun.table"), highlightedTable(decision, rerun))));
+        table.ifPresent(decision ->
+                result.add(new NativeDetails(getTranslation("rerun.table"), highlightedTable(decision, rerun))));
         Paragraph source = new Paragraph(new Span(getTranslation("rerun.source")), new Span(rerun.model()));
         source.addClassName("rerun-source");
         result.add(source);
     }
 
     private KeyValueList details(DecisionReevaluation rerun, Optional<DecisionModel> table) {
-        KeyValueList details = new KeyValueList().addItem(getTranslation("rerun.rule"), formatRules(rerun.rules(), table));
+        KeyValueList details =
+                new KeyValueList().addItem(getTranslation("rerun.rule"), formatRules(rerun.rules(), table));
         if (rerun.rulesNow().isPresent() && rerun.finding() == DecisionReevaluation.Finding.DIFFERENT) {
             details.addItem(getTranslation("rerun.rule.now"), formatRules(rerun.rulesNow(), table));
         }
@@ -98,8 +102,8 @@ class DecisionRerunPanel extends Div {
                     .orElse(output.name());
             String recorded = formatValue(output.name(), output.state(), output.value());
             String now = formatValue(output.name(), output.state(), output.now());
-            boolean differs =
-                    rerun.finding() == DecisionReevaluation.Finding.DIFFERENT && !output.now().equals(output.value());
+            boolean differs = rerun.finding() == DecisionReevaluation.Finding.DIFFERENT
+                    && !output.now().equals(output.value());
             details.addItem(
                     getTranslation("rerun.output", name),
                     differs ? getTranslation("rerun.output.now", recorded, now) : recorded);

@@ -7,22 +7,21 @@ import com.vaadin.flow.component.html.Paragraph;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.LabelledField;
-import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.StructuredMessageParagraph;
 import org.chancery.console.shell.TermNameResolver;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.CaseCertificationService;
+import org.chancery.engine.EngineException;
 import org.chancery.ledger.TextSanitizer;
 
 /** Shows one finding of a case. Authorised users can propose a reason for it or confirm another user's proposal. */
 class DeviationItem extends Div {
-
 
     /** State shared by all items of a case. */
     record Context(
@@ -49,7 +48,8 @@ class DeviationItem extends Div {
                 finding.deviation() ? "finding.deviation" : "finding.notjudged",
                 element.isEmpty()
                         ? "–"
-                        : TextSanitizer.sanitize(context.names().elementName(element).orElse(element)),
+                        : TextSanitizer.sanitize(
+                                context.names().elementName(element).orElse(element)),
                 String.valueOf(finding.ref().leaf())));
         location.addClassName("finding-place");
         add(location, new StructuredMessageParagraph(finding.messages().get(language), context.names()), signedText());
@@ -72,8 +72,8 @@ class DeviationItem extends Div {
 
     /** Shows the text exactly as witnesses sign it, for comparison with a certificate. */
     private Paragraph signedText() {
-        Paragraph raw =
-                new Paragraph(new Code(TextSanitizer.sanitize(finding.messages().get("en").plain())));
+        Paragraph raw = new Paragraph(
+                new Code(TextSanitizer.sanitize(finding.messages().get("en").plain())));
         raw.addClassName("as-signed");
         raw.getElement().setAttribute("lang", "en");
         return raw;
@@ -87,13 +87,14 @@ class DeviationItem extends Div {
         inset.addClassName("inset");
         inset.add(new Paragraph(t("finding.recorded", String.valueOf(confirmation.leaf()))));
         confirmed.ifPresent(one -> inset.add(reasonBlock(one)));
-        inset.add(new Paragraph(t("finding.confirmed", formatPerson(confirmation.by()), formatTime(confirmation.by()))));
+        inset.add(
+                new Paragraph(t("finding.confirmed", formatPerson(confirmation.by()), formatTime(confirmation.by()))));
         add(inset);
     }
 
     private void showOpen() {
-        boolean authorised =
-                CurrentUser.actor().hasRole(Actor.Role.AUDITOR) || CurrentUser.actor().hasRole(Actor.Role.ADMINISTRATOR);
+        boolean authorised = CurrentUser.actor().hasRole(Actor.Role.AUDITOR)
+                || CurrentUser.actor().hasRole(Actor.Role.ADMINISTRATOR);
         finding.proposals().forEach(proposal -> {
             Div inset = new Div(reasonBlock(proposal));
             inset.addClassName("inset");
@@ -112,7 +113,8 @@ class DeviationItem extends Div {
     }
 
     private Div reasonBlock(CaseCertificationService.Proposal proposal) {
-        Paragraph text = new Paragraph(TextSanitizer.sanitize(InterventionFormatter.formatReason(proposal.reason(), this::t)));
+        Paragraph text =
+                new Paragraph(TextSanitizer.sanitize(InterventionFormatter.formatReason(proposal.reason(), this::t)));
         text.addClassName("ground");
         return new Div(text, new Paragraph(t("finding.given", formatPerson(proposal.by()), formatTime(proposal.by()))));
     }
@@ -121,7 +123,8 @@ class DeviationItem extends Div {
         return button(
                 "finding.confirm",
                 "primary",
-                () -> context.certification().confirm(CurrentUser.actor(), context.number(), finding.ref(), proposal.leaf()));
+                () -> context.certification()
+                        .confirm(CurrentUser.actor(), context.number(), finding.ref(), proposal.leaf()));
     }
 
     private Div proposalForm() {
@@ -153,7 +156,8 @@ class DeviationItem extends Div {
                 action.run();
                 feedback.add(new MessageBanner(MessageBanner.Kind.DONE, t("finding.done"), t("finding.done.text")));
             } catch (EngineException.InvalidInput invalid) {
-                feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("finding.unacceptable"), problems(invalid)));
+                feedback.add(
+                        new MessageBanner(MessageBanner.Kind.PROBLEM, t("finding.unacceptable"), problems(invalid)));
             } catch (EngineException error) {
                 feedback.add(context.errors().banner(error, getLocale()));
             }

@@ -49,7 +49,10 @@ record InterventionFormatter(CaseStepFormatter formatter) {
     /** Includes the values only if the user may see the field. */
     private String formatEdit(Map<String, Object> details) {
         String name = String.valueOf(details.get("name"));
-        String label = formatter.texts().get(formatter.definitionId(), formatter.locale()).getOrDefault("field." + name, name);
+        String label = formatter
+                .texts()
+                .get(formatter.definitionId(), formatter.locale())
+                .getOrDefault("field." + name, name);
         return details.get("was") instanceof Map<?, ?> before && details.get("now") instanceof Map<?, ?> after
                 ? translate("trail.edited", label, before.get(name), after.get(name))
                 : translate("trail.edited.withheld", label);
@@ -58,7 +61,9 @@ record InterventionFormatter(CaseStepFormatter formatter) {
     private String elementNames(Object ids) {
         return ids instanceof Collection<?> list && !list.isEmpty()
                 ? list.stream()
-                        .map(id -> formatter.texts().elementName(formatter.definitionId(), id.toString(), "", formatter.locale()))
+                        .map(id -> formatter
+                                .texts()
+                                .elementName(formatter.definitionId(), id.toString(), "", formatter.locale()))
                         .collect(Collectors.joining(translate("list.and")))
                 : "–";
     }

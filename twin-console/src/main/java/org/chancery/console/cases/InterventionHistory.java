@@ -6,17 +6,16 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import java.util.stream.Stream;
-import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.ModelTextCache;
-import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 
 /** Lists the manual interventions in a case, newest first, each with its ledger entry. */
 public class InterventionHistory extends Div {
-
 
     /** @param steps the case's full history */
     public InterventionHistory(
@@ -27,12 +26,14 @@ public class InterventionHistory extends Div {
             DateTimeFormats time,
             DisplayNameResolver people) {
         addClassName("operator-acts");
-        List<CaseService.Step> interventions = steps.stream().filter(InterventionFormatter::isIntervention).toList();
+        List<CaseService.Step> interventions =
+                steps.stream().filter(InterventionFormatter::isIntervention).toList();
         if (interventions.isEmpty()) {
             add(new Paragraph(getTranslation("intervene.history.none")));
             return;
         }
-        CaseStepFormatter formatter = new CaseStepFormatter(definitionId, texts, time, getLocale(), this::getTranslation);
+        CaseStepFormatter formatter =
+                new CaseStepFormatter(definitionId, texts, time, getLocale(), this::getTranslation);
         DataTable rows = new DataTable(
                 getTranslation("intervene.history"),
                 Stream.of("intervene.what", "intervene.who", "intervene.entry")
@@ -42,12 +43,14 @@ public class InterventionHistory extends Div {
             String leaf = String.valueOf(step.leaf());
             Span when = new Span(time.dateTimeWithSeconds(step.at(), getLocale()));
             when.addClassName("muted");
-            String who =
-                    people.name(step.actor(), getLocale()).orElseGet(() -> getTranslation(people.placeholderKey(step.actor())));
+            String who = people.name(step.actor(), getLocale())
+                    .orElseGet(() -> getTranslation(people.placeholderKey(step.actor())));
             rows.addRow(
                     new Span(formatter.format(step)),
                     new Div(new Div(who), when),
-                    new Anchor("case/" + number + "?" + CaseHistoryList.AT_PARAMETER + "=" + leaf, getTranslation("trail.leaf", leaf)));
+                    new Anchor(
+                            "case/" + number + "?" + CaseHistoryList.AT_PARAMETER + "=" + leaf,
+                            getTranslation("trail.leaf", leaf)));
         }
         add(rows);
     }

@@ -9,16 +9,15 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.RatingService;
 
 /** Shows the rated case next to the follow-up of a poor rating. Hidden if the engine withholds it from the user. */
 public class RatedCasePanel extends Section {
-
 
     private final transient RatingService ratings;
     private final transient ModelTextCache texts;
@@ -27,7 +26,8 @@ public class RatedCasePanel extends Section {
     private transient Optional<RatingService.RatedCase> shown = Optional.empty();
 
     /** @param heading creates a heading of the appropriate level */
-    public RatedCasePanel(Engine engine, ModelTextCache texts, DateTimeFormats time, Function<String, Component> heading) {
+    public RatedCasePanel(
+            Engine engine, ModelTextCache texts, DateTimeFormats time, Function<String, Component> heading) {
         this.heading = heading;
         this.ratings = engine.backOffice().ratings();
         this.texts = texts;

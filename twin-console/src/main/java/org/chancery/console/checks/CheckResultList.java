@@ -18,18 +18,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.shell.BpmnElementNames;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
-import org.chancery.engine.ModelCheckService.Result;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ModelCheckService.Result;
 
 /**
  * Shows whether a draft can be released, then its findings by file, errors first, each linked to its element in the
  * editor. The {@code data-found} attribute is {@code errors}, {@code warnings} or {@code none}.
  */
 public class CheckResultList extends Div {
-
 
     /** A malicious file can have tens of thousands of findings. */
     private static final int MAX_PER_FILE = 200;
@@ -59,7 +58,9 @@ public class CheckResultList extends Div {
         String found = errors > 0 ? "errors" : warnings > 0 ? "warnings" : "none";
         getElement().setAttribute("data-found", found);
         return new MessageBanner(
-                errors > 0 ? MessageBanner.Kind.PROBLEM : warnings > 0 ? MessageBanner.Kind.NOTE : MessageBanner.Kind.DONE,
+                errors > 0
+                        ? MessageBanner.Kind.PROBLEM
+                        : warnings > 0 ? MessageBanner.Kind.NOTE : MessageBanner.Kind.DONE,
                 getTranslation("checks." + found, errors, warnings),
                 getTranslation("checks." + found + ".text"));
     }

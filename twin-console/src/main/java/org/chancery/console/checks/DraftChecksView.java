@@ -9,18 +9,17 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.function.Supplier;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
-import org.chancery.engine.ModelCheckService.Result;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelCheckService.Result;
 
 /** Shows the errors that block a draft's release, and its warnings. The checks run in the background. */
 @Route("workbench/checks")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class DraftChecksView extends AbstractDraftView {
-
 
     public DraftChecksView(WorkbenchContext context) {
         super(DraftTab.CHECKS, context);
@@ -49,7 +48,8 @@ public class DraftChecksView extends AbstractDraftView {
             Result verdict = context.workbench().checks().check(draft.actor(), draft.files());
             return () -> new CheckResultList(context, draft, verdict);
         } catch (RuntimeException e) {
-            EngineException error = e instanceof EngineException engineError ? engineError : new EngineException.Failed("checks", e);
+            EngineException error =
+                    e instanceof EngineException engineError ? engineError : new EngineException.Failed("checks", e);
             return () -> {
                 NativeButton retry = new NativeButton(t("checks.again"), click -> tryExecute(this::reload));
                 retry.addClassName("action");

@@ -14,9 +14,9 @@ import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.AlertService.Alert;
 import org.chancery.twin.AlertEvidence;
-import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.SensorReading;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinReadModel;
 
 /** Shows the evidence captured when an alert was raised, but only if it still matches the hash in the ledger. */
 class AlertEvidencePanel extends Div {
@@ -64,10 +64,16 @@ class AlertEvidencePanel extends Div {
                 .toList();
         String attribute = all.isEmpty() ? "" : all.getFirst().attribute();
         // other rules count reports or use a difference, so their threshold cannot be charted
-        boolean levelRule =
-                Set.of(CityVocabulary.OCCUPANCY, CityVocabulary.QUEUE, CityVocabulary.SPEED, CityVocabulary.TRAVEL_TIME, CityVocabulary.AQI, CityVocabulary.PM25, CityVocabulary.POWER)
-                                .contains(attribute)
-                        && attribute.equals(evidence.table().outputs().get("attribute"));
+        boolean levelRule = Set.of(
+                                CityVocabulary.OCCUPANCY,
+                                CityVocabulary.QUEUE,
+                                CityVocabulary.SPEED,
+                                CityVocabulary.TRAVEL_TIME,
+                                CityVocabulary.AQI,
+                                CityVocabulary.PM25,
+                                CityVocabulary.POWER)
+                        .contains(attribute)
+                && attribute.equals(evidence.table().outputs().get("attribute"));
         measuredAttribute = levelRule ? attribute : "";
         chart.showLines(
                 formatter,
@@ -89,7 +95,9 @@ class AlertEvidencePanel extends Div {
         details.addItem(view.t("city.evidence.hash"), new Code(alert.evidence()));
         below.show(
                 CityViewModel.list(all.stream().limit(MAX_LISTED).map(series -> lastReading(view, series))),
-                CityViewModel.list(evidence.faults().stream().limit(MAX_LISTED).map(fault -> DeviceStateRenderer.faultItem(view, fault))),
+                CityViewModel.list(evidence.faults().stream()
+                        .limit(MAX_LISTED)
+                        .map(fault -> DeviceStateRenderer.faultItem(view, fault))),
                 details);
     }
 
@@ -100,12 +108,14 @@ class AlertEvidencePanel extends Div {
                 view.entityLink(series.device()),
                 CityViewModel.link(
                         view.location().withSelection(reading),
-                        view.formatter().metric(new MapFeature.Metric(reading.attribute(), reading.value(), reading.at()))));
+                        view.formatter()
+                                .metric(new MapFeature.Metric(reading.attribute(), reading.value(), reading.at()))));
     }
 
     private static Div affectedLinks(CityViewModel view, List<String> ids) {
         Div links = CityViewModel.box(
-                "city-places", ids.stream().limit(MAX_SERIES).map(view::entityLink).toArray(Component[]::new));
+                "city-places",
+                ids.stream().limit(MAX_SERIES).map(view::entityLink).toArray(Component[]::new));
         if (ids.size() > MAX_SERIES) {
             links.add(CityViewModel.span("hint", view.t("city.evidence.more", ids.size() - MAX_SERIES)));
         }

@@ -10,8 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.chancery.console.security.UserAccount;
 import org.chancery.console.city.CityViewLocation.Param;
+import org.chancery.console.security.UserAccount;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.engine.Actor;
@@ -39,7 +39,8 @@ class AlertPanel extends CityDetailPanel {
     @Override
     Optional<String> show(CityViewModel view) {
         String id = view.location().get(Param.ALERT);
-        Optional<Alert> found = view.situation().alert(id).or(() -> view.situation().isLive() ? findCleared(id) : Optional.empty());
+        Optional<Alert> found =
+                view.situation().alert(id).or(() -> view.situation().isLive() ? findCleared(id) : Optional.empty());
         evidence.setVisible(found.isPresent());
         if (found.isEmpty()) {
             showHeader(view, view.formatter().type(CityTable.ALERT));
@@ -52,14 +53,19 @@ class AlertPanel extends CityDetailPanel {
         showHeader(view, view.formatter().rule(alert), district(view, alert.subject()), alert.subject());
         evidence.show(view, context.readModel(), alert);
         details.show(
-                CityViewModel.box("city-tags", view.priorityBadge(alert), CityViewModel.span("tag", view.stateLabel(alert)), view.attentionBadge(alert)),
+                CityViewModel.box(
+                        "city-tags",
+                        view.priorityBadge(alert),
+                        CityViewModel.span("tag", view.stateLabel(alert)),
+                        view.attentionBadge(alert)),
                 view.situation()
                         .attentionRequest(alert)
                         .filter(cause -> !cause.reason().isEmpty())
                         .map(cause -> CityViewModel.box("inset", new Text(cause.reason())))
                         .orElseGet(Div::new),
                 details(view, alert));
-        actionBar.setActions(context.canAct(view) && alert.state() != AlertService.State.CLEARED ? actions(view, alert) : List.of());
+        actionBar.setActions(
+                context.canAct(view) && alert.state() != AlertService.State.CLEARED ? actions(view, alert) : List.of());
         steps.show(
                 section(
                         view.t("city.alert.members"),
@@ -110,7 +116,8 @@ class AlertPanel extends CityDetailPanel {
                 "city-step",
                 new Div(view.formatter().label("act.", step.transition())),
                 CityViewModel.span(
-                        "hint", view.formatTime(step.at()) + " · " + view.formatter().person(step.by())));
+                        "hint",
+                        view.formatTime(step.at()) + " · " + view.formatter().person(step.by())));
         if (!step.reason().isEmpty()) {
             line.add(CityViewModel.box("inset", new Text(step.reason())));
         }
@@ -121,10 +128,12 @@ class AlertPanel extends CityDetailPanel {
         Actor actor = context.actor();
         String id = alert.id();
         List<CityActionBar.Action> all = new ArrayList<>();
-        if (alert.state() == AlertService.State.RAISED || view.situation().attentionRequest(alert).isPresent()) {
+        if (alert.state() == AlertService.State.RAISED
+                || view.situation().attentionRequest(alert).isPresent()) {
             all.add(new CityActionBar.Action("acknowledge", () -> {
                 LabelledField optionalReason = CityActionBar.optionalReasonField(context.formatter());
-                return new CityActionBar.Form(List.of(optionalReason), () -> alerts().acknowledge(actor, id, optionalReason.value()));
+                return new CityActionBar.Form(
+                        List.of(optionalReason), () -> alerts().acknowledge(actor, id, optionalReason.value()));
             }));
         }
         all.add(new CityActionBar.Action("assign", () -> assignForm(id)));
@@ -148,14 +157,20 @@ class AlertPanel extends CityDetailPanel {
         List<String> operators = context.accounts().all().stream()
                 .filter(account -> account.roles().contains(Actor.Role.CITY_OPERATOR))
                 .map(UserAccount::personId)
-                .filter(person -> formatter.people().name(person, formatter.locale()).isPresent())
+                .filter(person ->
+                        formatter.people().name(person, formatter.locale()).isPresent())
                 .sorted(Comparator.comparing(formatter::person))
                 .toList();
         LabelledField person = LabelledField.select(
-                "city-person", formatter.t("city.act.person"), formatter.t("city.act.unchosen"), operators, formatter::person);
+                "city-person",
+                formatter.t("city.act.person"),
+                formatter.t("city.act.unchosen"),
+                operators,
+                formatter::person);
         LabelledField optionalReason = CityActionBar.optionalReasonField(formatter);
         return new CityActionBar.Form(
-                List.of(person, optionalReason), () -> alerts().assign(context.actor(), id, person.value(), optionalReason.value()));
+                List.of(person, optionalReason),
+                () -> alerts().assign(context.actor(), id, person.value(), optionalReason.value()));
     }
 
     private CityActionBar.Form silenceForm(String id) {

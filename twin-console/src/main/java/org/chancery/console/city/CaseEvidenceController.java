@@ -4,11 +4,11 @@ import com.vaadin.flow.component.Component;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Function;
-import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.EngineException;
 import org.chancery.twin.CaseArtifact;
 import org.chancery.twin.DigitalTwin;
@@ -31,7 +31,12 @@ public class CaseEvidenceController {
     private final DisplayNameResolver people;
     private final ModelTextCache models;
 
-    CaseEvidenceController(ObjectProvider<DigitalTwin> twins, MessageBundles texts, DateTimeFormats time, DisplayNameResolver people, ModelTextCache models) {
+    CaseEvidenceController(
+            ObjectProvider<DigitalTwin> twins,
+            MessageBundles texts,
+            DateTimeFormats time,
+            DisplayNameResolver people,
+            ModelTextCache models) {
         this.twins = twins;
         this.texts = texts;
         this.time = time;

@@ -19,8 +19,8 @@ import org.chancery.console.shell.KeyValueList;
 import org.chancery.engine.EngineException;
 import org.chancery.twin.AlertEvidence;
 import org.chancery.twin.CaseArtifact;
-import org.chancery.twin.SensorReading;
 import org.chancery.twin.DigitalTwin;
+import org.chancery.twin.SensorReading;
 
 /** Shows the triggering readings and the files of a city case, next to it and its tasks. Hidden for other cases. */
 public class CaseEvidencePanel extends Section {
@@ -32,7 +32,10 @@ public class CaseEvidencePanel extends Section {
     private final transient Function<String, Component> heading;
     private transient List<CaseArtifact> shown = List.of();
 
-    CaseEvidencePanel(Optional<DigitalTwin> twin, Function<Locale, CityFormatter> formatter, Function<String, Component> heading) {
+    CaseEvidencePanel(
+            Optional<DigitalTwin> twin,
+            Function<Locale, CityFormatter> formatter,
+            Function<String, Component> heading) {
         this.twin = twin;
         this.formatter = formatter.apply(getLocale());
         this.heading = heading;
@@ -73,17 +76,19 @@ public class CaseEvidencePanel extends Section {
         Stream.concat(evidence.readings().stream(), evidence.neighbours().stream())
                 .filter(series -> !series.readings().isEmpty())
                 .limit(MAX_LISTED)
-                .forEach(series ->
-                        last.addItem(name(series.device()), readingCell(series.readings().getLast())));
+                .forEach(series -> last.addItem(
+                        name(series.device()), readingCell(series.readings().getLast())));
         evidence.faults().stream()
                 .limit(MAX_LISTED)
-                .forEach(
-                        fault -> last.addItem(name(fault.device()), formatter.t("city.fault." + fault.kind(), fault.count())));
+                .forEach(fault ->
+                        last.addItem(name(fault.device()), formatter.t("city.fault." + fault.kind(), fault.count())));
         KeyValueList affected = new KeyValueList();
         evidence.affected().forEach((type, ids) -> affected.addItem(formatter.type(type), names(ids)));
         add(
                 hint(formatter.t(
-                        "exhibits.frozen", formatter.label("alert.rule.", evidence.rule()), formatter.dateTime(evidence.at()))),
+                        "exhibits.frozen",
+                        formatter.label("alert.rule.", evidence.rule()),
+                        formatter.dateTime(evidence.at()))),
                 last,
                 collapsible(formatter.t("exhibits.touched"), affected));
     }
@@ -99,7 +104,8 @@ public class CaseEvidencePanel extends Section {
     }
 
     private String name(String id) {
-        return twin.flatMap(it -> it.publicName(id, CityFormatter.languageTag(formatter.locale()))).orElse(id);
+        return twin.flatMap(it -> it.publicName(id, CityFormatter.languageTag(formatter.locale())))
+                .orElse(id);
     }
 
     private Component downloadLink(String number, CaseArtifact exhibit) {

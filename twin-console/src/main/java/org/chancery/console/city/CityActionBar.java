@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.CaseCertificationService;
 import org.chancery.twin.CityVocabulary;
 
 /** A row of buttons for the operator's actions on the selected item. Each replaces the row with its form. */
@@ -86,9 +86,11 @@ class CityActionBar extends Div {
     private void submit(Action action, Form filled) {
         outcome.removeAll();
         filled.fields().forEach(field -> field.inputElement().setAttribute("aria-invalid", "" + isMissing(field)));
-        Optional<LabelledField> empty = filled.fields().stream().filter(CityActionBar::isMissing).findFirst();
+        Optional<LabelledField> empty =
+                filled.fields().stream().filter(CityActionBar::isMissing).findFirst();
         if (empty.isPresent()) {
-            outcome.add(new MessageBanner(MessageBanner.Kind.PROBLEM, context.formatter().t("city.act.unfilled"), ""));
+            outcome.add(new MessageBanner(
+                    MessageBanner.Kind.PROBLEM, context.formatter().t("city.act.unfilled"), ""));
             empty.get().inputElement().executeJs("this.focus()");
             return;
         }
@@ -96,7 +98,8 @@ class CityActionBar extends Div {
         try {
             filled.onSubmit().run();
             closeForm();
-            banner = new MessageBanner(MessageBanner.Kind.DONE, context.formatter().t("city.act." + action.key() + ".done"), "");
+            banner = new MessageBanner(
+                    MessageBanner.Kind.DONE, context.formatter().t("city.act." + action.key() + ".done"), "");
         } catch (EngineException error) {
             banner = context.errorBanner(error); // the form retains its input
         }
@@ -134,7 +137,10 @@ class CityActionBar extends Div {
     }
 
     private static LabelledField createReasonField(CityFormatter formatter, String label, String text) {
-        String hint = formatter.t("city.act.reason.hint", CaseCertificationService.MIN_REASON_LENGTH, CaseCertificationService.MAX_REASON_LENGTH);
+        String hint = formatter.t(
+                "city.act.reason.hint",
+                CaseCertificationService.MIN_REASON_LENGTH,
+                CaseCertificationService.MAX_REASON_LENGTH);
         return LabelledField.reasonInput("city-reason", formatter.t(label), hint, text, typed -> {});
     }
 
@@ -145,14 +151,15 @@ class CityActionBar extends Div {
      */
     static Optional<Action> openCaseAction(CityContext context, MapFeature feature, String initialReason) {
         CityFormatter formatter = context.formatter();
-        String service =
-                feature.hasType(CityVocabulary.CORRIDOR) ? "ctt" : feature.hasType(CityVocabulary.DISTRICT) ? "cte" : feature.isDevice() ? "iot" : "";
+        String service = feature.hasType(CityVocabulary.CORRIDOR)
+                ? "ctt"
+                : feature.hasType(CityVocabulary.DISTRICT) ? "cte" : feature.isDevice() ? "iot" : "";
         return Optional.of(service)
                 .filter(Predicate.not(String::isEmpty))
                 .map(known -> new Action(initialReason.isEmpty() ? "open" : "choose", () -> {
                     LabelledField reason = reasonField(formatter, initialReason);
-                    String key =
-                            UUID.randomUUID().toString(); // idempotency key: a retry after an unknown outcome opens no second case
+                    String key = UUID.randomUUID()
+                            .toString(); // idempotency key: a retry after an unknown outcome opens no second case
                     return new Form(
                             List.of(reason),
                             () -> context.engine()

@@ -25,7 +25,6 @@ import org.chancery.twin.DeviceCommand;
 /** Shows a city case at the selected time: its tokens, device commands and effect. */
 class CityCasePanel extends CityDetailPanel {
 
-
     private final DiffingContainer details = new DiffingContainer("city-part");
     private final Div diagramArea = CityViewModel.box("diagram-place");
     private final DiffingContainer related = new DiffingContainer("city-part");
@@ -58,7 +57,8 @@ class CityCasePanel extends CityDetailPanel {
                                         new Div(new Div(view.formatter().currentSteps(one)), view.dueLabel(one))))
                         .orElseGet(() ->
                                 hint(view.t(view.situation().isLive() ? "city.case.closed" : "city.case.not-then"))),
-                new Paragraph(effect.map(one -> CityOverviewPanel.describeEffect(view, one)).orElse("")),
+                new Paragraph(effect.map(one -> CityOverviewPanel.describeEffect(view, one))
+                        .orElse("")),
                 links(view, number, open.isPresent()));
         renderDiagram(view, open);
         Map<String, List<DeviceCommand>> commands = context.readModel().commands(number).stream()
@@ -87,8 +87,9 @@ class CityCasePanel extends CityDetailPanel {
         Div links = CityViewModel.box("city-places");
         if (open && context.canAct(view) && context.actor().hasRole(Actor.Role.CLERK)) {
             for (UserTaskService.Task task : context.engine().tasks().inbox(context.actor(), number)) {
-                String name =
-                        context.formatter().models().elementName(task.definitionId(), task.element(), task.name(), getLocale());
+                String name = context.formatter()
+                        .models()
+                        .elementName(task.definitionId(), task.element(), task.name(), getLocale());
                 Anchor link = new Anchor(
                         "inbox?" + QueryParameters.of("task", task.id()).getQueryString(), name);
                 link.setClassName("action primary");

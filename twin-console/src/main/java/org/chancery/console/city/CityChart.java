@@ -11,7 +11,6 @@ import org.chancery.twin.SensorReading;
 /** A chart, hidden from screen readers. Callers must also provide its content as text. */
 class CityChart extends ClientRenderedComponent {
 
-
     record Series(String name, List<Point> points) {
 
         /** Uses only numeric readings that were not rejected, since rejected values would distort the scale. */
@@ -19,8 +18,8 @@ class CityChart extends ClientRenderedComponent {
             return new Series(
                     name,
                     readings.stream()
-                            .filter(one ->
-                                    one.number().isPresent() && one.quality().verdict() != ReadingQuality.Verdict.REJECT)
+                            .filter(one -> one.number().isPresent()
+                                    && one.quality().verdict() != ReadingQuality.Verdict.REJECT)
                             .map(one -> new Point(
                                     one.at().toEpochMilli(),
                                     one.number().orElseThrow(),
@@ -44,7 +43,8 @@ class CityChart extends ClientRenderedComponent {
 
     void showLines(CityFormatter formatter, String unit, List<Series> series, Optional<Double> threshold) {
         List<Object> limit = threshold.stream()
-                .<Object>map(value -> Map.of("value", value, "name", formatter.t("city.threshold", formatter.number(value))))
+                .<Object>map(
+                        value -> Map.of("value", value, "name", formatter.t("city.threshold", formatter.number(value))))
                 .toList();
         getStyle().set("height", 9 + (series.size() > 1 ? series.size() : 0) + "rem");
         show(formatter, unit, List.of(), series, limit);
@@ -55,7 +55,8 @@ class CityChart extends ClientRenderedComponent {
         show(formatter, unit, categories, series, List.of());
     }
 
-    private void show(CityFormatter formatter, String unit, List<String> categories, List<Series> series, List<Object> limit) {
+    private void show(
+            CityFormatter formatter, String unit, List<String> categories, List<Series> series, List<Object> limit) {
         boolean empty = series.stream().allMatch(one -> one.points().isEmpty());
         getElement().setAttribute("data-empty", empty);
         if (!empty) {

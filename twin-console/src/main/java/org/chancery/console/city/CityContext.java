@@ -3,14 +3,14 @@ package org.chancery.console.city;
 import java.time.Instant;
 import java.util.function.Supplier;
 import org.chancery.console.security.AccountStore;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.DigitalTwin;
+import org.chancery.twin.TwinReadModel;
 
 /**
  * The user and the services of a city view.

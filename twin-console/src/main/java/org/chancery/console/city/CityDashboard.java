@@ -14,7 +14,6 @@ import org.chancery.engine.AlertService.Alert;
 /** Lays out and updates the components of the city dashboard. */
 class CityDashboard extends Div {
 
-
     private final transient CityContext context;
     private final CityHeader header;
     private final CityMetricsBar metrics = new CityMetricsBar();
@@ -69,7 +68,8 @@ class CityDashboard extends Div {
             panel.ifPresent(body::add);
             pendingFocus = panel.map(shown -> shown::focus);
         }
-        pendingFocus = pendingFocus.filter(any -> knownAlerts.isPresent()); // a newly loaded page is read from its heading
+        pendingFocus =
+                pendingFocus.filter(any -> knownAlerts.isPresent()); // a newly loaded page is read from its heading
     }
 
     void show(CitySituation situation, CityViewLocation location) {
@@ -114,13 +114,15 @@ class CityDashboard extends Div {
 
     /** Announces the most urgent new alert to screen readers. */
     private void announceNewAlert(CityViewModel view) {
-        Set<String> activeAlerts = view.situation().alerts().stream().map(Alert::id).collect(Collectors.toSet());
+        Set<String> activeAlerts =
+                view.situation().alerts().stream().map(Alert::id).collect(Collectors.toSet());
         if (view.situation().isLive()) {
-            knownAlerts.flatMap(known -> view.situation().alerts().stream()
+            knownAlerts
+                    .flatMap(known -> view.situation().alerts().stream()
                             .filter(alert -> !known.contains(alert.id()))
                             .findFirst())
-                    .ifPresent(alert ->
-                            announcement.setText(view.t("city.news", context.formatter().rule(alert), view.name(alert.subject()))));
+                    .ifPresent(alert -> announcement.setText(
+                            view.t("city.news", context.formatter().rule(alert), view.name(alert.subject()))));
             knownAlerts = Optional.of(activeAlerts);
         } else if (knownAlerts.isEmpty()) {
             knownAlerts = Optional.of(activeAlerts);

@@ -14,7 +14,6 @@ import org.chancery.console.city.CityViewLocation.Param;
 /** The sidebar for the selected item. One is created per selection and redrawn whenever the city changes. */
 abstract class CityDetailPanel extends Section {
 
-
     final transient CityContext context;
     private final DiffingContainer breadcrumbs = new DiffingContainer("city-way");
     private final H2 title = new H2();
@@ -48,7 +47,8 @@ abstract class CityDetailPanel extends Section {
 
     /** @param ancestors ids of the entities in the breadcrumb trail */
     final void showHeader(CityViewModel view, String text, String... ancestors) {
-        List<Component> links = new ArrayList<>(List.of(CityViewModel.link(view.location().withoutSelection(), view.t("city.whole"))));
+        List<Component> links =
+                new ArrayList<>(List.of(CityViewModel.link(view.location().withoutSelection(), view.t("city.whole"))));
         Stream.of(ancestors)
                 .filter(id -> !id.isEmpty())
                 .distinct()

@@ -19,13 +19,12 @@ import java.util.stream.Stream;
 import org.chancery.console.city.CityViewLocation.Param;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.engine.CityCaseService.CityCase;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.EntityAttribute;
 import org.chancery.twin.NgsiService;
-import org.chancery.twin.CityVocabulary;
 
 /** Shows a district, road or device: its state, related entities, alerts and cases. */
 class CityEntityPanel extends CityDetailPanel {
-
 
     /** Larger groups are shown as a count that links to the table. */
     private static final int MAX_LISTED_PER_TYPE = 5;
@@ -57,7 +56,8 @@ class CityEntityPanel extends CityDetailPanel {
                         .map(MapFeature::district)
                         .orElse(""));
         chart.setVisible(found.isPresent());
-        whatIf.setVisible(found.filter(feature -> feature.hasType(CityVocabulary.CORRIDOR)).isPresent()
+        whatIf.setVisible(found.filter(feature -> feature.hasType(CityVocabulary.CORRIDOR))
+                        .isPresent()
                 && view.situation().isLive());
         if (found.isEmpty()) {
             state.show(hint(view.t("city.entity.none")));
@@ -88,7 +88,8 @@ class CityEntityPanel extends CityDetailPanel {
         whatIf.show(view, feature, cases);
         actionBar.setActions(
                 context.canAct(view) && cases.isEmpty()
-                        ? CityActionBar.openCaseAction(context, feature, whatIf.summary()).stream().toList()
+                        ? CityActionBar.openCaseAction(context, feature, whatIf.summary()).stream()
+                                .toList()
                         : List.of());
         related.show(
                 device.readings(),
@@ -117,10 +118,11 @@ class CityEntityPanel extends CityDetailPanel {
                                         .collect(Collectors.joining(" · "))),
                                 CityViewModel.box("inset", new Text(access.purpose()))))
                         .toList();
-        Div section =
-                lines.isEmpty() && feature.entity().isPersonal() && view.situation().isLive()
-                        ? new Div(new H3(view.t("city.accesses")), hint(view.t("city.accesses.none")))
-                        : section(view.t("city.accesses"), lines);
+        Div section = lines.isEmpty()
+                        && feature.entity().isPersonal()
+                        && view.situation().isLive()
+                ? new Div(new H3(view.t("city.accesses")), hint(view.t("city.accesses.none")))
+                : section(view.t("city.accesses"), lines);
         if (lines.size() == MAX_ACCESSES) {
             section.add(hint(view.t("city.accesses.newest", MAX_ACCESSES)));
         }
@@ -148,21 +150,28 @@ class CityEntityPanel extends CityDetailPanel {
                         new Div(view.t(key)),
                         CityViewModel.span(
                                 "hint",
-                                view.formatTime(it.at()) + " · " + view.formatter().person(it.by()))));
+                                view.formatTime(it.at()) + " · "
+                                        + view.formatter().person(it.by()))));
     }
 
     /** Lists the entities that refer to this one in a relationship, by type. */
     private static Div relatedEntities(CityViewModel view, MapFeature feature) {
         Map<String, List<MapFeature>> byType = view.snapshot()
                 .features()
-                .filter(other -> other != feature && (other.district().equals(feature.id()) || references(other, feature.id())))
+                .filter(other ->
+                        other != feature && (other.district().equals(feature.id()) || references(other, feature.id())))
                 .collect(Collectors.groupingBy(MapFeature::type, TreeMap::new, Collectors.toList()));
         List<Component> lines = new ArrayList<>();
         byType.forEach((type, features) -> {
             if (features.size() > MAX_LISTED_PER_TYPE && feature.hasType(CityVocabulary.DISTRICT)) {
-                MapLayer layer = MapLayer.forType(type) == MapLayer.BASE ? view.location().layer() : MapLayer.forType(type);
-                CityViewLocation table =
-                        view.location().withLayer(layer).asTable().with(Param.TYPE, type).with(Param.DISTRICT, feature.id());
+                MapLayer layer = MapLayer.forType(type) == MapLayer.BASE
+                        ? view.location().layer()
+                        : MapLayer.forType(type);
+                CityViewLocation table = view.location()
+                        .withLayer(layer)
+                        .asTable()
+                        .with(Param.TYPE, type)
+                        .with(Param.DISTRICT, feature.id());
                 lines.add(CityViewModel.box(
                         "city-pair",
                         CityViewModel.link(table, view.formatter().type(type)),
@@ -170,7 +179,8 @@ class CityEntityPanel extends CityDetailPanel {
             } else {
                 features.stream()
                         .limit(MAX_LINKS * 2L)
-                        .forEach(one -> lines.add(CityViewModel.box("city-pair", view.entityLink(one.id()), view.gradeBadge(one))));
+                        .forEach(one -> lines.add(
+                                CityViewModel.box("city-pair", view.entityLink(one.id()), view.gradeBadge(one))));
             }
         });
         return section(view.t("city.entity.within"), lines);

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.console.security.CurrentUser;
 import org.chancery.engine.EngineException;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinReadModel;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -39,7 +39,8 @@ class CityFeedController {
         CityMapSnapshot.LayerData layerData = snapshot(at).layerData(requireLayer(layer));
         String tag = CityFormatter.languageTag(Locale.forLanguageTag(language));
         return GeoJsonBuilder.collection(
-                layerData.features().stream().map(spot -> GeoJsonBuilder.feature(spot.place(), staticProperties(spot, tag))),
+                layerData.features().stream()
+                        .map(spot -> GeoJsonBuilder.feature(spot.place(), staticProperties(spot, tag))),
                 Map.of("edition", layerData.revision()));
     }
 
@@ -53,7 +54,8 @@ class CityFeedController {
         CityMapSnapshot snapshot = snapshot(at);
         CityMapSnapshot.LayerData layerData = snapshot.layerData(requireLayer(layer));
         String tag = CityFormatter.languageTag(Locale.forLanguageTag(language));
-        Stream<MapFeature> buses = requireLayer(layer).includes(CityVocabulary.BUS) ? snapshot.ofType(CityVocabulary.BUS) : Stream.empty();
+        Stream<MapFeature> buses =
+                requireLayer(layer).includes(CityVocabulary.BUS) ? snapshot.ofType(CityVocabulary.BUS) : Stream.empty();
         Map<String, Object> response = new HashMap<>(Map.of(
                 "base", snapshot.layerData(MapLayer.BASE).revision(),
                 "edition", layerData.revision(),
@@ -63,8 +65,10 @@ class CityFeedController {
                                 buses.filter(bus -> bus.grade() != ConditionGrade.SILENT)
                                         .map(bus -> GeoJsonBuilder.feature(bus.place(), staticProperties(bus, tag))),
                                 Map.of())));
-        snapshots.gradeChanges(layerData, since)
-                .ifPresentOrElse(changed -> response.put("changed", changed), () -> response.put("all", layerData.grades()));
+        snapshots
+                .gradeChanges(layerData, since)
+                .ifPresentOrElse(
+                        changed -> response.put("changed", changed), () -> response.put("all", layerData.grades()));
         return response;
     }
 

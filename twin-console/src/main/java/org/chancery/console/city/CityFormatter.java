@@ -7,15 +7,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.chancery.console.security.DisplayNameResolver;
-import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.AlertService.Alert;
 import org.chancery.engine.CityCaseService.CityCase;
 import org.chancery.twin.CityVocabulary;
 
 /** Formats city data in the user's language. Codes without a translation, such as third-party ones, are shown as is. */
-record CityFormatter(MessageBundles texts, DateTimeFormats time, DisplayNameResolver people, ModelTextCache models, Locale locale) {
+record CityFormatter(
+        MessageBundles texts, DateTimeFormats time, DisplayNameResolver people, ModelTextCache models, Locale locale) {
 
     /** Returns the language tag under which entity names are stored. */
     static String languageTag(Locale locale) {
@@ -105,7 +106,9 @@ record CityFormatter(MessageBundles texts, DateTimeFormats time, DisplayNameReso
 
     /** Formats a time without seconds, adding the date only if it differs from the displayed day. */
     String shortMinute(Instant at, Instant reference) {
-        return time.toLocalDate(at).equals(time.toLocalDate(reference)) ? time.timeOfDay(at) : time.dateTime(at, locale);
+        return time.toLocalDate(at).equals(time.toLocalDate(reference))
+                ? time.timeOfDay(at)
+                : time.dateTime(at, locale);
     }
 
     String dateTime(Instant at) {

@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.console.city.CityViewLocation.Param;
-import org.chancery.twin.TrafficForecastService;
 import org.chancery.twin.IngestService;
+import org.chancery.twin.TrafficForecastService;
 
 /** The header above the map: data source, data quality warnings, and layer and view selection. */
 class CityHeader extends Div {
-
 
     /** Most devices report once a minute. */
     private static final Duration STALE_AFTER = Duration.ofMinutes(2);
@@ -35,7 +34,11 @@ class CityHeader extends Div {
     }
 
     /** @param broken the unusable rule decisions, each with the reason */
-    void show(CityViewModel view, TrafficForecastService.Source dataSource, IngestService.Status ingest, Map<String, String> broken) {
+    void show(
+            CityViewModel view,
+            TrafficForecastService.Source dataSource,
+            IngestService.Status ingest,
+            Map<String, String> broken) {
         source.show(
                 span(
                         dataSource == TrafficForecastService.Source.DEVICES ? "tag" : "tag city-unreal",
@@ -51,7 +54,10 @@ class CityHeader extends Div {
         CitySituation situation = view.situation();
         CityMapSnapshot.Totals totals = view.snapshot().totals();
         List<String> messages = new ArrayList<>();
-        situation.asOf().ifPresent(at -> messages.add(view.t("city.past", view.formatter().dateTime(at))));
+        situation
+                .asOf()
+                .ifPresent(
+                        at -> messages.add(view.t("city.past", view.formatter().dateTime(at))));
         if (view.snapshot().features().findAny().isEmpty()) {
             messages.add(view.t(situation.isLive() ? "city.empty" : "city.empty.then"));
         } else if (totals.devices() > 0 && totals.newest().isEmpty()) {

@@ -20,7 +20,6 @@ import org.chancery.twin.CityVocabulary;
 @JsModule("./city/libraries.js")
 class CityMapComponent extends ClientRenderedComponent {
 
-
     /** Limit per kind of pin; the table lists everything. */
     private static final int MAX_PINS = 60;
 
@@ -48,7 +47,8 @@ class CityMapComponent extends ClientRenderedComponent {
                 .addEventData("event.detail.id");
         getElement()
                 .addEventListener(
-                        "city-leave", event -> location.get().without(Param.VIEW).navigate());
+                        "city-leave",
+                        event -> location.get().without(Param.VIEW).navigate());
         // A wall display has no user input. This request extends its login, up to chancery.login.longest.
         getElement().addEventListener("city-stay", event -> {});
     }
@@ -89,13 +89,19 @@ class CityMapComponent extends ClientRenderedComponent {
                 .ofType(CityVocabulary.DISTRICT)
                 .limit(MAX_PINS)
                 .forEach(feature -> pins.add(
-                        "district", feature.id(), feature.id(), "", view.formatter().name(feature), ""));
+                        "district",
+                        feature.id(),
+                        feature.id(),
+                        "",
+                        view.formatter().name(feature),
+                        ""));
         if (layer == MapLayer.AIR) {
             view.snapshot()
                     .ofType(CityVocabulary.AIR_STATION)
                     .limit(MAX_PINS)
                     .forEach(feature -> feature.trustedValue()
-                            .ifPresent(aqi -> pins.add("amount", feature.id(), feature.id(), "", "" + Math.round(aqi), "")));
+                            .ifPresent(aqi ->
+                                    pins.add("amount", feature.id(), feature.id(), "", "" + Math.round(aqi), "")));
         }
         view.situation().cases().stream()
                 .limit(MAX_PINS)
@@ -120,7 +126,8 @@ class CityMapComponent extends ClientRenderedComponent {
 
         void add(String kind, String id, String subject, String sign, String text, String tone) {
             snapshot.feature(subject).flatMap(MapFeature::place).ifPresent(geometry -> {
-                List<Double> place = GeoJsonBuilder.position(geometry.getCentroid().getCoordinate());
+                List<Double> place =
+                        GeoJsonBuilder.position(geometry.getCentroid().getCoordinate());
                 long row = all.stream()
                         .filter(pin -> pin.kind().equals(kind) && pin.place().equals(place))
                         .count();

@@ -90,7 +90,8 @@ final class CityMapSnapshot {
 
     private LayerData buildLayer(MapLayer layer) {
         List<MapFeature> visible = inLayer(layer)
-                .filter(feature -> !feature.hasType(CityVocabulary.BUS) && feature.place().isPresent())
+                .filter(feature ->
+                        !feature.hasType(CityVocabulary.BUS) && feature.place().isPresent())
                 .toList();
         long hash = 0;
         StringBuilder grades = new StringBuilder();
@@ -105,8 +106,8 @@ final class CityMapSnapshot {
     }
 
     private Totals computeTotals() {
-        List<MapFeature> devices = features().filter(
-                        feature -> feature.isDevice() && !feature.entity().isPersonal())
+        List<MapFeature> devices = features()
+                .filter(feature -> feature.isDevice() && !feature.entity().isPersonal())
                 .toList();
         return new Totals(
                 ofType(CityVocabulary.DETECTOR)
@@ -116,17 +117,24 @@ final class CityMapSnapshot {
                         .flatMap(reading -> reading.number().stream())
                         .mapToDouble(Double::doubleValue)
                         .average(),
-                ofType(CityVocabulary.ROAD).filter(feature -> feature.grade() == ConditionGrade.HIGHEST).count(),
+                ofType(CityVocabulary.ROAD)
+                        .filter(feature -> feature.grade() == ConditionGrade.HIGHEST)
+                        .count(),
                 ofType(CityVocabulary.DISTRICT)
                         .filter(feature -> feature.trustedValue().isPresent())
-                        .max(Comparator.comparing(feature -> feature.trustedValue().orElseThrow())),
+                        .max(Comparator.comparing(
+                                feature -> feature.trustedValue().orElseThrow())),
                 ofType(CityVocabulary.METER)
                         .flatMap(feature -> feature.trustedValue().stream())
                         .mapToDouble(Double::doubleValue)
                         .reduce(Double::sum),
                 devices.size(),
-                devices.stream().filter(feature -> feature.grade() == ConditionGrade.SILENT).count(),
-                devices.stream().filter(feature -> feature.grade() == ConditionGrade.DOUBTED).count(),
+                devices.stream()
+                        .filter(feature -> feature.grade() == ConditionGrade.SILENT)
+                        .count(),
+                devices.stream()
+                        .filter(feature -> feature.grade() == ConditionGrade.DOUBTED)
+                        .count(),
                 devices.stream()
                         .flatMap(feature -> feature.amount().stream())
                         .map(MapFeature.Metric::at)

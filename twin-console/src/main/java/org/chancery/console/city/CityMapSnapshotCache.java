@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.DigitalTwin;
+import org.chancery.twin.TwinReadModel;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Service;
 
@@ -36,7 +36,8 @@ class CityMapSnapshotCache {
     private final ReentrantLock currentLock = new ReentrantLock();
     private final ReentrantLock pastLock = new ReentrantLock();
     private final Map<Instant, CityMapSnapshot> past = lruMap(MAX_PAST_SNAPSHOTS);
-    private final Map<String, CityMapSnapshot.LayerData> served = Collections.synchronizedMap(lruMap(MAX_SERVED_LAYERS));
+    private final Map<String, CityMapSnapshot.LayerData> served =
+            Collections.synchronizedMap(lruMap(MAX_SERVED_LAYERS));
     private CityMapSnapshot current;
     private long createdNanos;
 
@@ -63,7 +64,9 @@ class CityMapSnapshotCache {
     /** @param time empty for the present; a future time also selects the present */
     CityMapSnapshot get(Actor actor, Optional<Instant> time) {
         TwinReadModel readModel = readModel(actor);
-        return time.filter(now()::isAfter).map(earlier -> pastSnapshot(readModel, earlier)).orElseGet(() -> currentSnapshot(readModel));
+        return time.filter(now()::isAfter)
+                .map(earlier -> pastSnapshot(readModel, earlier))
+                .orElseGet(() -> currentSnapshot(readModel));
     }
 
     private CityMapSnapshot currentSnapshot(TwinReadModel readModel) {
@@ -96,12 +99,14 @@ class CityMapSnapshotCache {
      */
     Optional<Map<Integer, String>> gradeChanges(CityMapSnapshot.LayerData layer, String since) {
         Optional<CityMapSnapshot.LayerData> known = Optional.ofNullable(served.get(since));
-        served.put(layer.tag(), new CityMapSnapshot.LayerData(List.of(), layer.revision(), layer.grades(), layer.tag()));
+        served.put(
+                layer.tag(), new CityMapSnapshot.LayerData(List.of(), layer.revision(), layer.grades(), layer.tag()));
         String grades = layer.grades();
-        return known.filter(earlier ->
-                        earlier.revision().equals(layer.revision()) && earlier.grades().length() == grades.length())
+        return known.filter(earlier -> earlier.revision().equals(layer.revision())
+                        && earlier.grades().length() == grades.length())
                 .map(earlier -> IntStream.range(0, grades.length())
-                        .filter(index -> grades.charAt(index) != earlier.grades().charAt(index))
+                        .filter(index ->
+                                grades.charAt(index) != earlier.grades().charAt(index))
                         .boxed()
                         .collect(Collectors.toMap(index -> index, index -> grades.substring(index, index + 1))))
                 .filter(changed -> changed.size() * "\"1234\":\"0\",".length() <= grades.length());

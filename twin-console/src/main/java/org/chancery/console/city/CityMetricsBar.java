@@ -31,8 +31,8 @@ class CityMetricsBar extends DiffingContainer {
         Optional<MapFeature> air = totals.air();
         DateTimeFormats time = view.formatter().time();
         long today = view.situation().cases().stream()
-                .filter(open ->
-                        time.toLocalDate(open.started()).equals(time.toLocalDate(view.situation().time())))
+                .filter(open -> time.toLocalDate(open.started())
+                        .equals(time.toLocalDate(view.situation().time())))
                 .count();
         long overdue = view.situation().cases().stream()
                 .filter(open -> open.isOverdue(view.situation().time()))
@@ -42,7 +42,9 @@ class CityMetricsBar extends DiffingContainer {
                 ? NONE
                 : view.formatter().number(1000 * (totals.devices() - totals.silent()) / totals.devices() / 10.0);
         boolean mega = totals.power().orElse(0) >= 1000;
-        String power = mega ? view.formatter().number(totals.power().orElseThrow() / 1000) : formatRounded(view, totals.power());
+        String power = mega
+                ? view.formatter().number(totals.power().orElseThrow() / 1000)
+                : formatRounded(view, totals.power());
         show(
                 tile(
                         view,
@@ -79,7 +81,8 @@ class CityMetricsBar extends DiffingContainer {
                                 .orElse(NONE),
                         "AQI",
                         air.map(view.formatter()::name).orElse(""),
-                        air.filter(feature -> feature.grade() == ConditionGrade.HIGHEST).isPresent()),
+                        air.filter(feature -> feature.grade() == ConditionGrade.HIGHEST)
+                                .isPresent()),
                 tile(
                         view,
                         "power",
@@ -103,7 +106,13 @@ class CityMetricsBar extends DiffingContainer {
     }
 
     private static Anchor tile(
-            CityViewModel view, String key, CityViewLocation to, String amount, String unit, String detail, boolean warning) {
+            CityViewModel view,
+            String key,
+            CityViewLocation to,
+            String amount,
+            String unit,
+            String detail,
+            boolean warning) {
         Span below = span("city-figure-more", detail);
         if (warning) {
             below.getElement().setAttribute("data-icon", "warning");

@@ -41,8 +41,10 @@ class CityOverviewPanel extends Section {
     void show(CityViewModel view) {
         CitySituation situation = view.situation();
         MapLayer layer = view.location().layer();
-        List<MapFeature> districts =
-                view.snapshot().ofType(CityVocabulary.DISTRICT).limit(MAX_DISTRICTS).toList();
+        List<MapFeature> districts = view.snapshot()
+                .ofType(CityVocabulary.DISTRICT)
+                .limit(MAX_DISTRICTS)
+                .toList();
         Map<String, Double> values = districtValues(view, layer);
         List<MapFeature> measured = districts.stream()
                 .filter(feature -> values.containsKey(feature.id()))
@@ -54,13 +56,19 @@ class CityOverviewPanel extends Section {
                         "alerts",
                         CityTable.ALERT,
                         situation.alerts().size(),
-                        situation.alerts().stream().limit(MAX_ALERTS).map(view::listEntry).toList()),
+                        situation.alerts().stream()
+                                .limit(MAX_ALERTS)
+                                .map(view::listEntry)
+                                .toList()),
                 previewSection(
                         view,
                         "cases",
                         CityTable.CASE,
                         situation.cases().size(),
-                        situation.cases().stream().limit(MAX_CASES).map(view::listEntry).toList()),
+                        situation.cases().stream()
+                                .limit(MAX_CASES)
+                                .map(view::listEntry)
+                                .toList()),
                 measured.isEmpty() ? new Div() : new H2(title));
         chart.showBars(
                 view.formatter(),
@@ -68,12 +76,14 @@ class CityOverviewPanel extends Section {
                 measured.stream().map(view.formatter()::name).toList(),
                 List.of(CityChart.Series.bars(title, measured.stream().map(feature -> values.get(feature.id())))));
         Div places = CityViewModel.box("city-places");
-        Stream.concat(districts.stream(), view.snapshot().ofType(CityVocabulary.CORRIDOR).limit(MAX_DISTRICTS))
+        Stream.concat(
+                        districts.stream(),
+                        view.snapshot().ofType(CityVocabulary.CORRIDOR).limit(MAX_DISTRICTS))
                 .forEach(feature -> {
                     Anchor link = view.entityLink(feature.id());
                     Optional.ofNullable(values.get(feature.id()))
-                            .ifPresent(amount -> link.add(
-                                    CityViewModel.span("heard-only", " " + view.formatter().number(amount))));
+                            .ifPresent(amount -> link.add(CityViewModel.span(
+                                    "heard-only", " " + view.formatter().number(amount))));
                     places.add(link);
                 });
         below.show(places, effects(view));
@@ -85,7 +95,8 @@ class CityOverviewPanel extends Section {
                 total == 0 ? hint(view.t("city." + key + ".none")) : list(lines.stream()));
         section.setId("city-" + key);
         if (total > lines.size()) {
-            section.add(CityViewModel.link(view.location().asTable().with(Param.TYPE, type), view.t("city.all", total)));
+            section.add(
+                    CityViewModel.link(view.location().asTable().with(Param.TYPE, type), view.t("city.all", total)));
         }
         return section;
     }
@@ -99,7 +110,8 @@ class CityOverviewPanel extends Section {
                         list(effects.stream()
                                 .limit(MAX_EFFECTS)
                                 .map(effect -> new Paragraph(
-                                        new Text(describeEffect(view, effect) + " "), view.caseLink(effect.caseNumber())))),
+                                        new Text(describeEffect(view, effect) + " "),
+                                        view.caseLink(effect.caseNumber())))),
                         CityViewModel.box("city-places", new Anchor("city/effects", view.t("effects.title"))));
     }
 
@@ -127,9 +139,15 @@ class CityOverviewPanel extends Section {
             case ENERGY ->
                 snapshot.inLayer(layer)
                         .collect(Collectors.toMap(
-                                MapFeature::district, feature -> feature.trustedValue().orElse(0.0), Double::sum));
-            case FACILITIES -> countByDistrict(snapshot.inLayer(layer).filter(MapFeature::isDevice), feature -> feature.grade() != ConditionGrade.LOW);
-            case PARCELS -> countByDistrict(snapshot.inLayer(layer), feature -> feature.hasType(CityVocabulary.COMPANY));
+                                MapFeature::district,
+                                feature -> feature.trustedValue().orElse(0.0),
+                                Double::sum));
+            case FACILITIES ->
+                countByDistrict(
+                        snapshot.inLayer(layer).filter(MapFeature::isDevice),
+                        feature -> feature.grade() != ConditionGrade.LOW);
+            case PARCELS ->
+                countByDistrict(snapshot.inLayer(layer), feature -> feature.hasType(CityVocabulary.COMPANY));
             case CASES, BASE ->
                 countByDistrict(
                         view.situation().cases().stream().flatMap(open -> snapshot.feature(open.subject()).stream()),
@@ -138,6 +156,7 @@ class CityOverviewPanel extends Section {
     }
 
     private static Map<String, Double> countByDistrict(Stream<MapFeature> features, Predicate<MapFeature> filter) {
-        return features.collect(Collectors.toMap(MapFeature::district, feature -> filter.test(feature) ? 1.0 : 0.0, Double::sum));
+        return features.collect(
+                Collectors.toMap(MapFeature::district, feature -> filter.test(feature) ? 1.0 : 0.0, Double::sum));
     }
 }

@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.AlertService;
 import org.chancery.engine.AlertService.Alert;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.CityCase;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
 import org.chancery.ledger.Ledger;
 import tools.jackson.databind.json.JsonMapper;
@@ -43,7 +43,8 @@ record CitySituation(
         CityMapSnapshot snapshot = snapshots.get(actor, asOf);
         Map<String, AlertService.HistoryEntry> attentionRequests = asOf.isPresent()
                 ? Map.of()
-                : services.alerts().callouts(actor).stream().collect(Collectors.toMap(AlertService.Callout::alert, AlertService.Callout::cause));
+                : services.alerts().callouts(actor).stream()
+                        .collect(Collectors.toMap(AlertService.Callout::alert, AlertService.Callout::cause));
         return new CitySituation(
                 asOf,
                 snapshot,

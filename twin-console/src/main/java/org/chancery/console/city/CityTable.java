@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.chancery.console.city.CityViewLocation.Param;
-import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.LabelledField;
 import org.chancery.twin.CityVocabulary;
 
 /** Lists the map's content in a stable order: alerts, cases, the selected layer, then the base map. */
@@ -110,7 +110,9 @@ class CityTable extends Section {
                     () -> List.of(
                             withKey(CityViewModel.link(query.withSelection(Param.ALERT, alert.id()), name), alert.id()),
                             new Span(
-                                    view.priorityBadge(alert), new Text(" " + view.stateLabel(alert) + " "), view.attentionBadge(alert)),
+                                    view.priorityBadge(alert),
+                                    new Text(" " + view.stateLabel(alert) + " "),
+                                    view.attentionBadge(alert)),
                             new Span(view.formatTime(alert.raised()))));
         });
         Stream<Row> cases = view.situation().cases().stream().map(open -> {
@@ -121,7 +123,9 @@ class CityTable extends Section {
                     district.apply(open.subject()),
                     "",
                     () -> List.of(
-                            withKey(CityViewModel.link(query.withSelection(Param.CASE, open.number()), name), open.number()),
+                            withKey(
+                                    CityViewModel.link(query.withSelection(Param.CASE, open.number()), name),
+                                    open.number()),
                             new Span(new Text(formatter.currentSteps(open) + " "), view.dueLabel(open)),
                             new Span(view.formatTime(open.started()))));
         });
@@ -164,12 +168,14 @@ class CityTable extends Section {
         Div pager = CityViewModel.box("pager");
         if (page > 1) {
             pager.add(withKey(
-                    CityViewModel.link(view.location().with(Param.PAGE, "" + (page - 1)), view.t("city.table.previous")),
+                    CityViewModel.link(
+                            view.location().with(Param.PAGE, "" + (page - 1)), view.t("city.table.previous")),
                     "previous"));
         }
         if (page < pages) {
             pager.add(withKey(
-                    CityViewModel.link(view.location().with(Param.PAGE, "" + (page + 1)), view.t("city.table.next")), "next"));
+                    CityViewModel.link(view.location().with(Param.PAGE, "" + (page + 1)), view.t("city.table.next")),
+                    "next"));
         }
         return pager;
     }
@@ -180,8 +186,10 @@ class CityTable extends Section {
         CityFormatter formatter = view.formatter();
         List<String> kinds =
                 Stream.concat(Stream.of(ALERT, CASE), types.stream()).distinct().toList();
-        List<String> districts =
-                view.snapshot().ofType(CityVocabulary.DISTRICT).map(MapFeature::id).toList();
+        List<String> districts = view.snapshot()
+                .ofType(CityVocabulary.DISTRICT)
+                .map(MapFeature::id)
+                .toList();
         if (!filterOptions.equals(List.of(query.layer(), kinds, districts))) {
             filterOptions = List.of(query.layer(), kinds, districts);
             applied = CityViewLocation.DEFAULT;
@@ -192,7 +200,9 @@ class CityTable extends Section {
                     .forEach(grade -> grades.put(grade.key(), formatter.grade(query.layer(), grade)));
             filters.removeAll();
             addFilter(Param.Q, LabelledField.textInput("city-q", view.t("city.table.search"), ""));
-            addFilter(Param.TYPE, LabelledField.select("city-type", view.t("city.column.type"), any, kinds, formatter::type));
+            addFilter(
+                    Param.TYPE,
+                    LabelledField.select("city-type", view.t("city.column.type"), any, kinds, formatter::type));
             addFilter(
                     Param.DISTRICT,
                     LabelledField.select("city-district", view.t("city.column.district"), any, districts, view::name));
@@ -208,7 +218,8 @@ class CityTable extends Section {
         fields.forEach((param, field) -> {
             if (!query.get(param).equals(applied.get(param))) {
                 field.setValue(query.get(param));
-                field.inputElement().executeJs("this.value = $0", query.get(param)); // a new select has no options until this point
+                field.inputElement()
+                        .executeJs("this.value = $0", query.get(param)); // a new select has no options until this point
             }
         });
         applied = query;
@@ -218,7 +229,10 @@ class CityTable extends Section {
         field.inputElement()
                 .addEventListener("input", input -> {
                     applied = applied.with(param, field.value());
-                    location.get().with(param, field.value()).without(Param.PAGE).navigate();
+                    location.get()
+                            .with(param, field.value())
+                            .without(Param.PAGE)
+                            .navigate();
                 })
                 .debounce(300);
         fields.put(param, field);

@@ -19,7 +19,6 @@ import org.chancery.console.shell.LabelledField;
 /** Selects the time for the map, alerts, cases and ledger, with a link back to live mode. */
 class CityTimeBar extends Section {
 
-
     /** The slider's maximum range; other times must be typed. */
     private static final Duration MAX_SPAN = Duration.ofHours(24);
 
@@ -27,8 +26,7 @@ class CityTimeBar extends Section {
     private static final Duration FINE_STEP_SPAN = Duration.ofHours(1);
 
     private final DiffingContainer live = new DiffingContainer("city-live");
-    private final ClientRenderedComponent slider = new ClientRenderedComponent("slider") {
-    };
+    private final ClientRenderedComponent slider = new ClientRenderedComponent("slider") {};
     private final LabelledField input;
     private final DiffingContainer ledger = new DiffingContainer("city-height");
     private transient Optional<Instant> shown = Optional.empty();
@@ -82,7 +80,8 @@ class CityTimeBar extends Section {
         back.getElement().setAttribute("aria-current", String.valueOf(situation.isLive()));
         live.show(back);
         ledger.show(new Anchor(
-                situation.isLive() ? "ledger" : "ledger?before=" + situation.ledgerSize(), view.t("city.height", situation.ledgerSize())));
+                situation.isLive() ? "ledger" : "ledger?before=" + situation.ledgerSize(),
+                view.t("city.height", situation.ledgerSize())));
         updateSlider(view, since, now);
         if (!shown.equals(situation.asOf())) {
             shown = situation.asOf();

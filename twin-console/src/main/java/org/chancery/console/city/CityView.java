@@ -13,14 +13,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.chancery.console.security.AccountStore;
-import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 
@@ -28,7 +28,6 @@ import org.chancery.engine.EngineException;
 @Route("city")
 @RolesAllowed({"CITY_OPERATOR", "ANALYST", "AUDITOR", "ADMINISTRATOR"})
 public class CityView extends AbstractConsoleView implements AfterNavigationObserver {
-
 
     /** Readings arrive constantly, so they are polled. Alerts and cases appear immediately. */
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);
@@ -55,7 +54,8 @@ public class CityView extends AbstractConsoleView implements AfterNavigationObse
         this.snapshots = snapshots;
         this.live = live;
         CityFormatter formatter = new CityFormatter(texts, time, people, models, getLocale());
-        dashboard = snapshots.twin()
+        dashboard = snapshots
+                .twin()
                 .map(twin -> new CityDashboard(
                         new CityContext(
                                 CurrentUser.actor(),
@@ -116,7 +116,9 @@ public class CityView extends AbstractConsoleView implements AfterNavigationObse
                 () -> known.orElseGet(() -> CitySituation.load(snapshots, context.engine(), context.actor(), asOf)),
                 loaded -> onLoaded(() -> {
                     situation = Optional.of(loaded);
-                    situation.filter(candidate -> candidate.asOf().equals(selectedTime())).ifPresent(this::show);
+                    situation
+                            .filter(candidate -> candidate.asOf().equals(selectedTime()))
+                            .ifPresent(this::show);
                 }),
                 error -> onLoaded(() -> dashboard.orElseThrow().showError(error)));
     }

@@ -91,12 +91,15 @@ record CityViewLocation(Map<Param, String> params) {
     }
 
     MapLayer layer() {
-        return MapLayer.fromKey(get(Param.LAYER)).filter(layer -> layer != MapLayer.BASE).orElse(MapLayer.TRAFFIC);
+        return MapLayer.fromKey(get(Param.LAYER))
+                .filter(layer -> layer != MapLayer.BASE)
+                .orElse(MapLayer.TRAFFIC);
     }
 
     /** Switches layer and clears the type and grade filters, which are specific to a layer. */
     CityViewLocation withLayer(MapLayer layer) {
-        return with(Param.LAYER, layer == MapLayer.TRAFFIC ? "" : layer.key()).without(Param.TYPE, Param.GRADE, Param.PAGE);
+        return with(Param.LAYER, layer == MapLayer.TRAFFIC ? "" : layer.key())
+                .without(Param.TYPE, Param.GRADE, Param.PAGE);
     }
 
     /** Returns the selected time, or empty in live mode. */

@@ -103,7 +103,8 @@ record CityViewModel(CitySituation situation, CityViewLocation location, CityFor
 
     /** Shows why the alert needs the user's attention; empty if it does not. */
     Span attentionBadge(Alert alert) {
-        return situation.attentionRequest(alert)
+        return situation
+                .attentionRequest(alert)
                 .map(cause -> warningBadge("bell", t("city.call." + cause.transition(), formatter.person(cause.by()))))
                 .orElseGet(Span::new);
     }

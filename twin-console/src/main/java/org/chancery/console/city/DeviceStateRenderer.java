@@ -23,12 +23,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.chancery.console.city.CityViewLocation.Param;
 import org.chancery.console.shell.DataTable;
-import org.chancery.twin.IngestFault;
-import org.chancery.twin.TwinReadModel;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
+import org.chancery.twin.IngestFault;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinReadModel;
 
 /** Renders a device's reported and desired state and its last hour. For a place, charts the devices observing it. */
 final class DeviceStateRenderer {
@@ -136,7 +136,8 @@ final class DeviceStateRenderer {
     private Div readingCell(SensorReading reading) {
         return CityViewModel.box(
                 "city-told",
-                CityViewModel.link(view.location().withSelection(reading), formatter.value(reading.attribute(), reading.value())),
+                CityViewModel.link(
+                        view.location().withSelection(reading), formatter.value(reading.attribute(), reading.value())),
                 span("hint", view.formatTime(reading.at())),
                 qualityLabel(view, reading));
     }
@@ -184,7 +185,8 @@ final class DeviceStateRenderer {
             label.getElement().setAttribute("data-icon", failed ? "warning" : "check");
             list.add(new ListItem(label, span("hint", " " + view.formatTime(stage.at()))));
         }
-        String title = formatter.attribute(command.attribute()) + " → " + formatter.value(command.attribute(), command.value());
+        String title = formatter.attribute(command.attribute()) + " → "
+                + formatter.value(command.attribute(), command.value());
         return CityViewModel.box("city-order", new Div(ownerLink), span("city-line-title", title), list);
     }
 
@@ -200,13 +202,17 @@ final class DeviceStateRenderer {
     Div readings() {
         Div section = CityDetailPanel.section(
                 view.t("city.device.readings"),
-                lastHour.reversed().stream().limit(MAX_LISTED).map(this::readingCell).toList());
+                lastHour.reversed().stream()
+                        .limit(MAX_LISTED)
+                        .map(this::readingCell)
+                        .toList());
         section.setId("city-readings");
         return section;
     }
 
     Div faults() {
-        List<IngestFault> faults = feature.isDevice() ? readModel.faults(feature.id(), until.minus(HOUR), until, MAX_LISTED) : List.of();
+        List<IngestFault> faults =
+                feature.isDevice() ? readModel.faults(feature.id(), until.minus(HOUR), until, MAX_LISTED) : List.of();
         return CityDetailPanel.section(
                 view.t("city.device.faults"),
                 faults.stream().map(fault -> faultItem(view, fault)).toList());

@@ -14,7 +14,6 @@ class DiffingContainer extends Div {
     /** An element is never patched into one with another key, so a link's target cannot change during a click. */
     static final String KEY = "data-of";
 
-
     DiffingContainer(String className) {
         setClassName(className);
     }

@@ -13,7 +13,8 @@ import org.locationtech.jts.geom.Geometry;
  * @param district the district's entity id; empty if there is none
  * @param amount its primary value
  */
-record MapFeature(CityEntity entity, Optional<Geometry> place, String district, ConditionGrade grade, Optional<Metric> amount) {
+record MapFeature(
+        CityEntity entity, Optional<Geometry> place, String district, ConditionGrade grade, Optional<Metric> amount) {
 
     /** @param value a number or a string */
     record Metric(String attribute, Object value, Instant at) {
@@ -41,7 +42,9 @@ record MapFeature(CityEntity entity, Optional<Geometry> place, String district, 
 
     /** Returns the primary value if it is numeric, recent and trusted. */
     Optional<Double> trustedValue() {
-        return grade == ConditionGrade.DOUBTED || grade == ConditionGrade.SILENT ? Optional.empty() : amount.flatMap(Metric::number);
+        return grade == ConditionGrade.DOUBTED || grade == ConditionGrade.SILENT
+                ? Optional.empty()
+                : amount.flatMap(Metric::number);
     }
 
     MapFeature withGrade(ConditionGrade newGrade, Optional<Metric> newMetric) {

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityState;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityState;
-import org.chancery.twin.CityVocabulary;
 import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.GeometryFactory;
@@ -27,8 +27,8 @@ final class MapFeatureGrader {
     private static final int SILENT_PERIODS = 3;
     private static final double DARK_KW = 0.005;
     private static final GeometryFactory GEOMETRY_FACTORY = new GeometryFactory();
-    private static final List<String> PARENT_RELATIONS =
-            List.of(CityVocabulary.HOLDER, CityVocabulary.IN_BUILDING, CityVocabulary.ON_PARCEL, CityVocabulary.OBSERVES);
+    private static final List<String> PARENT_RELATIONS = List.of(
+            CityVocabulary.HOLDER, CityVocabulary.IN_BUILDING, CityVocabulary.ON_PARCEL, CityVocabulary.OBSERVES);
     private static final Set<Object> DEFAULT_SETTINGS = Set.of("normal", "blank", "auto");
     private static final Map<String, String> PRIMARY_ATTRIBUTES = Map.of(
             CityVocabulary.DETECTOR, CityVocabulary.OCCUPANCY,
@@ -58,13 +58,17 @@ final class MapFeatureGrader {
             MapFeature feature = grader.toFeature(entity);
             features.put(entity.id(), feature);
             if (feature.hasType(CityVocabulary.DETECTOR) || feature.hasType(CityVocabulary.AIR_STATION)) {
-                entity.links(feature.hasType(CityVocabulary.DETECTOR) ? CityVocabulary.OBSERVES : CityVocabulary.IN_DISTRICT)
+                entity.links(
+                                feature.hasType(CityVocabulary.DETECTOR)
+                                        ? CityVocabulary.OBSERVES
+                                        : CityVocabulary.IN_DISTRICT)
                         .forEach(id -> observers
                                 .computeIfAbsent(id, none -> new ArrayList<>())
                                 .add(feature));
             }
         }
-        observers.forEach((id, devices) -> features.computeIfPresent(id, (same, feature) -> gradeFromDevices(feature, devices)));
+        observers.forEach(
+                (id, devices) -> features.computeIfPresent(id, (same, feature) -> gradeFromDevices(feature, devices)));
         return features;
     }
 
@@ -80,7 +84,8 @@ final class MapFeatureGrader {
                 .collect(Collectors.averagingDouble(one -> one.trustedValue().orElseThrow()));
         MapFeature.Metric first = trusted.getFirst().amount().orElseThrow();
         return feature.withGrade(
-                gradeValue(first.attribute(), mean), Optional.of(new MapFeature.Metric(first.attribute(), mean, first.at())));
+                gradeValue(first.attribute(), mean),
+                Optional.of(new MapFeature.Metric(first.attribute(), mean, first.at())));
     }
 
     /** The air quality thresholds follow HJ 633. */
@@ -94,7 +99,8 @@ final class MapFeatureGrader {
 
     private MapFeature toFeature(CityEntity entity) {
         Map<String, SensorReading> reported = state.reported(entity.id());
-        Optional<SensorReading> main = Optional.ofNullable(reported.get(PRIMARY_ATTRIBUTES.getOrDefault(entity.type(), "")));
+        Optional<SensorReading> main =
+                Optional.ofNullable(reported.get(PRIMARY_ATTRIBUTES.getOrDefault(entity.type(), "")));
         return new MapFeature(
                 entity,
                 reportedPosition(reported).or(() -> location(entity)),
@@ -139,7 +145,8 @@ final class MapFeatureGrader {
                 && (now == null || !command.value().equals(now.value()));
     }
 
-    private static ConditionGrade gradeFacility(Map<String, SensorReading> reported, Collection<DeviceCommand> commands) {
+    private static ConditionGrade gradeFacility(
+            Map<String, SensorReading> reported, Collection<DeviceCommand> commands) {
         boolean switchedOn = reported.containsKey(CityVocabulary.SWITCH)
                 && reported.get(CityVocabulary.SWITCH).value().equals("on");
         if (switchedOn
@@ -150,13 +157,15 @@ final class MapFeatureGrader {
         }
         boolean overridden = commands.stream()
                 .anyMatch(command -> !command.stage().isFinal()
-                        || !DEFAULT_SETTINGS.contains(command.value()) && command.stage() == DeviceCommand.Stage.CONFIRMED);
+                        || !DEFAULT_SETTINGS.contains(command.value())
+                                && command.stage() == DeviceCommand.Stage.CONFIRMED);
         return overridden ? ConditionGrade.MIDDLE : ConditionGrade.LOW;
     }
 
     private static Optional<Geometry> reportedPosition(Map<String, SensorReading> reported) {
         return number(reported, CityVocabulary.LONGITUDE)
-                .flatMap(x -> number(reported, CityVocabulary.LATITUDE).map(y -> GEOMETRY_FACTORY.createPoint(new Coordinate(x, y))));
+                .flatMap(x -> number(reported, CityVocabulary.LATITUDE)
+                        .map(y -> GEOMETRY_FACTORY.createPoint(new Coordinate(x, y))));
     }
 
     private static Optional<Double> number(Map<String, SensorReading> reported, String attribute) {
@@ -173,8 +182,9 @@ final class MapFeatureGrader {
     }
 
     private String district(CityEntity entity) {
-        List<String> own =
-                entity.type().equals(CityVocabulary.DISTRICT) ? List.of(entity.id()) : entity.links(CityVocabulary.IN_DISTRICT);
+        List<String> own = entity.type().equals(CityVocabulary.DISTRICT)
+                ? List.of(entity.id())
+                : entity.links(CityVocabulary.IN_DISTRICT);
         return own.isEmpty()
                 ? ancestors(entity)
                         .flatMap(parent -> parent.links(CityVocabulary.IN_DISTRICT).stream())

@@ -19,8 +19,12 @@ enum MapLayer {
     /** The base map beneath all other layers. */
     BASE;
 
-    private static final Set<String> BASE_TYPES =
-            Set.of(CityVocabulary.DISTRICT, CityVocabulary.CORRIDOR, CityVocabulary.ROAD, CityVocabulary.PARCEL, CityVocabulary.BUILDING);
+    private static final Set<String> BASE_TYPES = Set.of(
+            CityVocabulary.DISTRICT,
+            CityVocabulary.CORRIDOR,
+            CityVocabulary.ROAD,
+            CityVocabulary.PARCEL,
+            CityVocabulary.BUILDING);
 
     /** Returns the name used in URLs and message keys. */
     String key() {
@@ -37,7 +41,8 @@ enum MapLayer {
             case CityVocabulary.ROAD, CityVocabulary.DETECTOR, CityVocabulary.BUS -> TRAFFIC;
             case CityVocabulary.DISTRICT, CityVocabulary.AIR_STATION -> AIR;
             case CityVocabulary.METER -> ENERGY;
-            case CityVocabulary.PARCEL, CityVocabulary.SCHOOL, CityVocabulary.COMPANY, CityVocabulary.LICENCE -> PARCELS;
+            case CityVocabulary.PARCEL, CityVocabulary.SCHOOL, CityVocabulary.COMPANY, CityVocabulary.LICENCE ->
+                PARCELS;
             case CityVocabulary.CORRIDOR, CityVocabulary.BUILDING -> BASE;
             default -> FACILITIES;
         };

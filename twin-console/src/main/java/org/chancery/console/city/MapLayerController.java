@@ -53,14 +53,13 @@ class MapLayerController {
         CityMapSnapshot snapshot = snapshots.get(actor, time);
         Stream<Map<String, Object>> features;
         if (name.equals(ALERTS)) {
-            features = engine.city().alerts().listActive(actor, time).stream()
-                    .map(alert -> toFeature(alert, snapshot));
+            features = engine.city().alerts().listActive(actor, time).stream().map(alert -> toFeature(alert, snapshot));
         } else if (name.equals(MapLayer.CASES.key())) {
-            features = engine.city().cityCases().cases(actor, time).stream()
-                    .map(open -> toFeature(open, snapshot));
+            features = engine.city().cityCases().cases(actor, time).stream().map(open -> toFeature(open, snapshot));
         } else {
             MapLayer layer = MapLayer.fromKey(name).orElseThrow(() -> new EngineException.NotFound("layer", name));
-            features = snapshot.inLayer(layer).map(spot -> toFeature(spot, layer, snapshot.state(), CityFormatter.languageTag(locale)));
+            features = snapshot.inLayer(layer)
+                    .map(spot -> toFeature(spot, layer, snapshot.state(), CityFormatter.languageTag(locale)));
         }
         return GeoJsonBuilder.collection(features, Map.of("at", snapshot.time()));
     }
@@ -75,7 +74,8 @@ class MapLayerController {
         return time;
     }
 
-    private static Map<String, Object> toFeature(MapFeature mapFeature, MapLayer layer, CityState state, String language) {
+    private static Map<String, Object> toFeature(
+            MapFeature mapFeature, MapLayer layer, CityState state, String language) {
         Map<String, Object> properties = CityFeedController.staticProperties(mapFeature, language);
         if (!mapFeature.district().isEmpty()) {
             properties.put("district", mapFeature.district());

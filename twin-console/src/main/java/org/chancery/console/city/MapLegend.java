@@ -14,7 +14,6 @@ import org.chancery.twin.CityVocabulary;
 /** Explains and counts a layer's markers. Each entry links to the matching table rows. */
 class MapLegend extends DiffingContainer {
 
-
     MapLegend() {
         super("city-legend");
     }
@@ -22,7 +21,9 @@ class MapLegend extends DiffingContainer {
     void show(CityViewModel view) {
         MapLayer layer = view.location().layer();
         // count one type only: detectors share their road's grade, districts their stations'
-        String countedType = layer == MapLayer.TRAFFIC ? CityVocabulary.ROAD : layer == MapLayer.AIR ? CityVocabulary.AIR_STATION : "";
+        String countedType = layer == MapLayer.TRAFFIC
+                ? CityVocabulary.ROAD
+                : layer == MapLayer.AIR ? CityVocabulary.AIR_STATION : "";
         Map<ConditionGrade, Long> counts = view.snapshot().layerData(layer).features().stream()
                 .filter(feature -> countedType.isEmpty() || feature.hasType(countedType))
                 .collect(Collectors.groupingBy(MapFeature::grade, Collectors.counting()));
@@ -35,7 +36,10 @@ class MapLegend extends DiffingContainer {
             }
         }
         if (layer == MapLayer.TRAFFIC) {
-            lines.add(typeEntry(view, CityVocabulary.BUS, view.snapshot().ofType(CityVocabulary.BUS).count()));
+            lines.add(typeEntry(
+                    view,
+                    CityVocabulary.BUS,
+                    view.snapshot().ofType(CityVocabulary.BUS).count()));
         } else if (layer == MapLayer.CASES) {
             lines.add(typeEntry(view, CityTable.ALERT, view.situation().alerts().size()));
             lines.add(typeEntry(view, CityTable.CASE, view.situation().cases().size()));
@@ -51,6 +55,8 @@ class MapLegend extends DiffingContainer {
 
     private static Anchor entry(CityViewLocation to, Span mark, long count, CityViewModel view) {
         return new Anchor(
-                to.href(), mark, CityViewModel.span("hint", " " + view.formatter().number(count)));
+                to.href(),
+                mark,
+                CityViewModel.span("hint", " " + view.formatter().number(count)));
     }
 }

@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
 import org.chancery.engine.CityCaseService.CityCase;
-import org.chancery.twin.TrafficForecastService;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TrafficForecastService;
 
 /** Simulates each plan's effect on a corridor, starting from the present. The plan is then chosen in a case. */
 class PlanComparisonPanel extends Div {
@@ -103,8 +103,10 @@ class PlanComparisonPanel extends Div {
             return;
         }
         TrafficForecastService.Outcome baseline = outcomes.getFirst();
-        TrafficForecastService.Outcome best = Collections.min(outcomes, Comparator.comparing(TrafficForecastService.Outcome::corridor));
-        summary = formatter.t("city.what-if.best", planName(best), Math.round(best.corridor()), Math.round(baseline.corridor()));
+        TrafficForecastService.Outcome best =
+                Collections.min(outcomes, Comparator.comparing(TrafficForecastService.Outcome::corridor));
+        summary = formatter.t(
+                "city.what-if.best", planName(best), Math.round(best.corridor()), Math.round(baseline.corridor()));
         finish(summary);
         List<String> routes = Stream.of("corridor", "cross", "bus")
                 .map(route -> formatter.t("city.what-if." + route))
@@ -125,9 +127,12 @@ class PlanComparisonPanel extends Div {
                 formatter.unit(CityVocabulary.TRAVEL_TIME),
                 outcomes.stream().map(this::planName).toList(),
                 List.of(
-                        CityChart.Series.bars(routes.get(0), outcomes.stream().map(TrafficForecastService.Outcome::corridor)),
-                        CityChart.Series.bars(routes.get(1), outcomes.stream().map(TrafficForecastService.Outcome::cross)),
-                        CityChart.Series.bars(routes.get(2), outcomes.stream().map(TrafficForecastService.Outcome::bus))));
+                        CityChart.Series.bars(
+                                routes.get(0), outcomes.stream().map(TrafficForecastService.Outcome::corridor)),
+                        CityChart.Series.bars(
+                                routes.get(1), outcomes.stream().map(TrafficForecastService.Outcome::cross)),
+                        CityChart.Series.bars(
+                                routes.get(2), outcomes.stream().map(TrafficForecastService.Outcome::bus))));
         context.onChange().run();
     }
 
@@ -138,7 +143,8 @@ class PlanComparisonPanel extends Div {
     private Div travelTimeCell(double seconds, double baselineSeconds, boolean isBaseline) {
         Div cell = new Div(new Div(context.formatter().value(CityVocabulary.TRAVEL_TIME, Math.round(seconds))));
         if (!isBaseline && baselineSeconds > 0) {
-            String change = String.format(Locale.ROOT, "%+d\u00a0%%", Math.round(100 * (seconds / baselineSeconds - 1)));
+            String change =
+                    String.format(Locale.ROOT, "%+d\u00a0%%", Math.round(100 * (seconds / baselineSeconds - 1)));
             cell.add(CityViewModel.span("hint", change.replace('-', '−')));
         }
         return cell;

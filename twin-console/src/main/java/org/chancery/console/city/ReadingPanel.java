@@ -12,12 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.city.CityViewLocation.Param;
 import org.chancery.console.shell.KeyValueList;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinReadModel;
 
 /** Shows one reading and offers a proof that a third party can verify independently. */
 class ReadingPanel extends CityDetailPanel {
-
 
     private final DiffingContainer content = new DiffingContainer("city-part");
     private transient Optional<TwinReadModel.Proof> proof = Optional.empty();
@@ -45,7 +44,9 @@ class ReadingPanel extends CityDetailPanel {
         proof = proof.or(() -> context.readModel().proof(reading.device(), reading.attribute(), reading.at()));
         content.show(
                 new KeyValueList()
-                        .addItem(view.t("city.column.value"), view.formatter().value(reading.attribute(), reading.value()))
+                        .addItem(
+                                view.t("city.column.value"),
+                                view.formatter().value(reading.attribute(), reading.value()))
                         .addItem(view.t("city.reading.at"), view.formatter().dateTime(reading.at()))
                         .addItem(view.t("city.reading.quality"), DeviceStateRenderer.qualityLabel(view, reading))
                         .addItem(view.t("city.reading.sequence"), String.valueOf(reading.sequence())),

@@ -18,21 +18,21 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.cases.CaseView;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.console.sla.SlaFormatter;
 import org.chancery.console.sla.SlaPanelFactory;
 import org.chancery.console.sla.SlaStatusTag;
-import org.chancery.console.sla.SlaFormatter;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.DataTable;
-import org.chancery.console.shell.AbstractConsoleView;
-import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.SlaService;
 import org.chancery.engine.SlaService.Page;
 import org.chancery.engine.SlaService.SlaStatus;
 import org.chancery.engine.SlaService.Watchlist;
 import org.chancery.engine.SlaService.WatchlistEntry;
-import org.chancery.engine.ShardRegistry;
 
 /**
  * Lists the at-risk, overdue and closed-late cases in a supervisor's departments. The list and page are in the URL;
@@ -69,7 +69,8 @@ public class DeadlinesView extends AbstractConsoleView implements BeforeEnterObs
                 .filter(one -> parameterValue(one).equals(requested))
                 .findFirst()
                 .orElse(Watchlist.AT_RISK);
-        page = parameters.getSingleParameter("page")
+        page = parameters
+                .getSingleParameter("page")
                 .filter(text -> text.matches("\\d{1,4}"))
                 .map(Integer::parseInt)
                 .orElse(0);
@@ -150,7 +151,8 @@ public class DeadlinesView extends AbstractConsoleView implements BeforeEnterObs
         Div pager = new Div();
         pager.addClassName("pager");
         if (page > 0) {
-            pager.add(link(t("deadlines.previous"), category, Math.min(page - 1, Math.max(0, shown.total() - 1) / PAGE_SIZE)));
+            pager.add(link(
+                    t("deadlines.previous"), category, Math.min(page - 1, Math.max(0, shown.total() - 1) / PAGE_SIZE)));
         }
         if ((page + 1) * PAGE_SIZE < shown.total()) {
             pager.add(link(t("deadlines.next"), category, page + 1));
@@ -161,7 +163,9 @@ public class DeadlinesView extends AbstractConsoleView implements BeforeEnterObs
     private static RouterLink link(String text, Watchlist category, int page) {
         RouterLink link = new RouterLink(text, DeadlinesView.class);
         link.setQueryParameters(QueryParameters.simple(
-                page == 0 ? Map.of("list", parameterValue(category)) : Map.of("list", parameterValue(category), "page", String.valueOf(page))));
+                page == 0
+                        ? Map.of("list", parameterValue(category))
+                        : Map.of("list", parameterValue(category), "page", String.valueOf(page))));
         return link;
     }
 

@@ -11,9 +11,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.console.erasures.TenancyList;
+import org.chancery.console.shell.ConfirmationBanner;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.ConfirmationBanner;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.DeviceService.Device;
 import org.chancery.twin.CityEntity;
@@ -21,7 +21,6 @@ import org.chancery.twin.SensorReading;
 
 /** Shows one device: its status, key actions, households and faults. */
 class DeviceDetailPanel extends Div {
-
 
     private final transient DeviceViewContext context;
     private final Div details = new Div();
@@ -48,8 +47,8 @@ class DeviceDetailPanel extends Div {
         setId("device");
         actions.addClassName("links");
         add(details, feedback, actions);
-        tenancies.ifPresent(list ->
-                add(new Section(new H2(context.t("households.title")), new Paragraph(context.t("households.lead")), list)));
+        tenancies.ifPresent(list -> add(
+                new Section(new H2(context.t("households.title")), new Paragraph(context.t("households.lead")), list)));
         add(faults);
         show();
         refresh();
@@ -143,7 +142,8 @@ class DeviceDetailPanel extends Div {
                     return target;
                 },
                 revoked -> {
-                    DeviceViewContext.showAndFocus(feedback, new MessageBanner(MessageBanner.Kind.DONE, context.t("devices.revoke.done"), ""));
+                    DeviceViewContext.showAndFocus(
+                            feedback, new MessageBanner(MessageBanner.Kind.DONE, context.t("devices.revoke.done"), ""));
                     refresh();
                 });
     }

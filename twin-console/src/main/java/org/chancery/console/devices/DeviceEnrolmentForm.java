@@ -29,14 +29,17 @@ class DeviceEnrolmentForm extends Section {
         this.context = context;
         this.onEnrolled = onEnrolled;
         setId("enrol");
-        ids = LabelledField.textArea("device-ids", context.t("devices.ids"), context.t("devices.ids.hint", DeviceService.MAX_BATCH_SIZE));
-        gateway = LabelledField.textInput("device-gateway", context.t("devices.gateway"), context.t("devices.gateway.hint"));
+        ids = LabelledField.textArea(
+                "device-ids", context.t("devices.ids"), context.t("devices.ids.hint", DeviceService.MAX_BATCH_SIZE));
+        gateway = LabelledField.textInput(
+                "device-gateway", context.t("devices.gateway"), context.t("devices.gateway.hint"));
         fields = new Div(ids, gateway, context.button("devices.enrol.do", "primary", this::submit));
         add(new H2(context.t("devices.enrol")), issued, feedback, fields);
     }
 
     private void submit() {
-        List<String> deviceIds = SEPARATOR.splitAsStream(ids.value())
+        List<String> deviceIds = SEPARATOR
+                .splitAsStream(ids.value())
                 .filter(id -> !id.isEmpty())
                 .distinct()
                 .toList();

@@ -61,7 +61,9 @@ class DeviceFaultList extends Section {
             if (device.isEmpty()) {
                 cells.add(
                         1,
-                        fault.device().isEmpty() ? new Span("–") : context.link(DevicesViewLocation.ALL.withDevice(fault.device())));
+                        fault.device().isEmpty()
+                                ? new Span("–")
+                                : context.link(DevicesViewLocation.ALL.withDevice(fault.device())));
             }
             rows.addRow(cells.toArray(Component[]::new));
         }
@@ -78,7 +80,8 @@ class DeviceFaultList extends Section {
             case REPLAY -> context.t("devices.why.replay", detail(fault, "number"), detail(fault, "last"));
             case REPEATED -> context.t("devices.why.repeated", detail(fault, "number"));
             case CLOCK_SHIFT ->
-                context.t(seconds.startsWith("-") ? "devices.why.behind" : "devices.why.ahead", seconds.replace("-", ""));
+                context.t(
+                        seconds.startsWith("-") ? "devices.why.behind" : "devices.why.ahead", seconds.replace("-", ""));
             case LATE -> context.t("devices.why.late", seconds.replace("-", ""));
             case FORGED, MALFORMED, UNKNOWN_DEVICE, OVERLOAD -> "";
         };

@@ -8,8 +8,8 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import org.chancery.console.shell.ConsoleNavigator;
-import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.LabelledField;
 import org.chancery.engine.DeviceService.Device;
 
 /** A searchable, paged list of enrolled and revoked devices. */
@@ -29,7 +29,10 @@ class DeviceList extends Section {
         searchField = LabelledField.textInput("device-search", context.t("devices.search.label"), "");
         searchField.inputElement().setAttribute("type", "search").setAttribute("maxlength", "200");
         Runnable search = () -> ConsoleNavigator.navigate(new DevicesViewLocation(searchField.value(), 0, "").href());
-        searchField.inputElement().addEventListener("keydown", key -> search.run()).setFilter("event.key === 'Enter'");
+        searchField
+                .inputElement()
+                .addEventListener("keydown", key -> search.run())
+                .setFilter("event.key === 'Enter'");
         NativeButton button = context.button("devices.search", "plain", search);
         count.addClassName("muted");
         count.getElement().setAttribute("role", "status");

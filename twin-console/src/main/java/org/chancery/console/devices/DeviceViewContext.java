@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.console.security.DisplayNameResolver;
-import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.DeviceService;
@@ -27,7 +27,13 @@ import org.chancery.twin.DigitalTwin;
 
 /** The user and the services shared by the components of the devices view. */
 record DeviceViewContext(
-        Actor actor, CityServices services, DigitalTwin twin, DisplayNameResolver people, DateTimeFormats time, ErrorMessages errors, Locale locale) {
+        Actor actor,
+        CityServices services,
+        DigitalTwin twin,
+        DisplayNameResolver people,
+        DateTimeFormats time,
+        ErrorMessages errors,
+        Locale locale) {
 
     DeviceService devices() {
         return services.devices();
@@ -108,8 +114,9 @@ record DeviceViewContext(
             T result = change.get();
             return () -> onSuccess.accept(result);
         } catch (RuntimeException e) {
-            EngineException error =
-                    e instanceof EngineException engineError ? engineError : new EngineException.Failed("a change of devices", e);
+            EngineException error = e instanceof EngineException engineError
+                    ? engineError
+                    : new EngineException.Failed("a change of devices", e);
             return () -> showAndFocus(feedback, errorBanner(error));
         }
     }

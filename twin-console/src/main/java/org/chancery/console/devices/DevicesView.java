@@ -10,13 +10,13 @@ import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.util.Optional;
-import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DeviceService.Device;
 import org.chancery.engine.Engine;
@@ -28,7 +28,6 @@ import org.springframework.beans.factory.ObjectProvider;
 @Route("devices")
 @RolesAllowed({"ADMINISTRATOR", "CITY_OPERATOR", "AUDITOR"})
 public class DevicesView extends AbstractConsoleView implements BeforeEnterObserver {
-
 
     /** The queue length changes without a commit, so it is polled. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
@@ -52,8 +51,8 @@ public class DevicesView extends AbstractConsoleView implements BeforeEnterObser
             UiChangeBroadcaster live) {
         super("devices.title");
         this.context = Optional.ofNullable(twins.getIfAvailable())
-                .map(twin ->
-                        new DeviceViewContext(CurrentUser.actor(), engine.city(), twin, people, time, errors, getLocale()));
+                .map(twin -> new DeviceViewContext(
+                        CurrentUser.actor(), engine.city(), twin, people, time, errors, getLocale()));
         addClassNames("wide", "devices");
         if (context.isPresent()) {
             live.poll(POLL_INTERVAL, this, () -> context.ifPresent(this::update));
@@ -119,7 +118,8 @@ public class DevicesView extends AbstractConsoleView implements BeforeEnterObser
             add(viewContext.emptyState("devices.unknown"));
             return () -> {};
         }
-        heading.setText(viewContext.entity(location.device())
+        heading.setText(viewContext
+                .entity(location.device())
                 .map(entity -> entity.name(t("devices.language")))
                 .orElse(location.device()));
         setPageTitle(heading.getText());

@@ -6,8 +6,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.function.ToDoubleFunction;
 import org.chancery.engine.CityServices;
-import org.chancery.twin.IngestService.Status;
 import org.chancery.twin.DigitalTwin;
+import org.chancery.twin.IngestService.Status;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 

@@ -13,7 +13,6 @@ import org.chancery.twin.IngestService.Status;
 /** Shows whether this node accepts device messages, and its backlog. */
 class IngestStatusPanel extends Section {
 
-
     private final transient DeviceViewContext context;
     private final Div warningArea = new Div();
     private final Span state = new Span();
@@ -35,7 +34,10 @@ class IngestStatusPanel extends Section {
                 .addItem(context.t("devices.intake.faults"), faults)
                 .addItem(
                         context.t("devices.intake.broker"),
-                        new Code(context.twin().ingestStatus(context.actor()).broker().toString()));
+                        new Code(context.twin()
+                                .ingestStatus(context.actor())
+                                .broker()
+                                .toString()));
         details.addClassName("across");
         add(new H2(context.t("devices.intake")), warningArea, details);
         refresh();

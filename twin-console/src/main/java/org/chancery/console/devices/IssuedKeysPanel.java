@@ -19,7 +19,9 @@ class IssuedKeysPanel extends Div {
                 .map(each -> each.getKey() + "," + each.getValue())
                 .collect(Collectors.joining("\n"));
         LabelledField text = LabelledField.textArea("issued-keys", context.t("devices.keys.label"), "");
-        text.inputElement().setAttribute("readonly", true).setAttribute("rows", "" + Math.min(MAX_LINES, keys.size() + 1));
+        text.inputElement()
+                .setAttribute("readonly", true)
+                .setAttribute("rows", "" + Math.min(MAX_LINES, keys.size() + 1));
         text.setValue(lines);
         Anchor file = new Anchor();
         file.setText(context.t("devices.keys.save"));
@@ -31,6 +33,10 @@ class IssuedKeysPanel extends Div {
                 .setAttribute("download", "device-keys.csv")
                 .setAttribute("router-ignore", true);
         add(new MessageBanner(
-                MessageBanner.Kind.DONE, context.t("devices.keys", keys.size()), context.t("devices.keys.text"), text, file));
+                MessageBanner.Kind.DONE,
+                context.t("devices.keys", keys.size()),
+                context.t("devices.keys.text"),
+                text,
+                file));
     }
 }

@@ -125,7 +125,8 @@ public class DecisionTableViewer extends Div {
             rows.add(row);
             appendChild(appendChild(row, "th", "").setAttribute("scope", "row"), "span", String.valueOf(rows.size()));
             for (int column = 0; column < headers.size(); column++) {
-                String entry = column < inputs ? entryAt(rule.inputs(), column) : entryAt(rule.outputs(), column - inputs);
+                String entry =
+                        column < inputs ? entryAt(rule.inputs(), column) : entryAt(rule.outputs(), column - inputs);
                 appendChild(cell(row, "td", column), "code", entry.isEmpty() ? "-" : entry);
             }
             appendChild(row, "td", rule.describe(texts)).getClassList().add("decision-words");

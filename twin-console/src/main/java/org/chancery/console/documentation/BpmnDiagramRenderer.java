@@ -45,7 +45,8 @@ final class BpmnDiagramRenderer {
                         .ifPresent(element -> renderer.drawShape(element, one.shape(), one.box())));
         plane.children("BPMNEdge")
                 .filter(edge -> drawn.add(edge.attribute("bpmnElement")))
-                .forEach(edge -> model.find(edge.attribute("bpmnElement")).ifPresent(flow -> renderer.drawEdge(flow, edge)));
+                .forEach(edge ->
+                        model.find(edge.attribute("bpmnElement")).ifPresent(flow -> renderer.drawEdge(flow, edge)));
         renderer.lines.addAll(renderer.labels);
         return renderer.lines;
     }
@@ -73,7 +74,8 @@ final class BpmnDiagramRenderer {
     private void drawLane(LenientBpmnElement lane, Rectangle2D box, boolean horizontal) {
         lines.add(new Line(box, 0.8, Fill.NONE));
         if (!horizontal) {
-            labels.addAll(DiagramLabelLayout.centred(messages.label(lane), box.getCenterX(), box.getY() + 15, box.getWidth()));
+            labels.addAll(DiagramLabelLayout.centred(
+                    messages.label(lane), box.getCenterX(), box.getY() + 15, box.getWidth()));
             return;
         }
         double x = box.getX() + 15;
@@ -126,7 +128,8 @@ final class BpmnDiagramRenderer {
                 .ifPresent(loop -> drawSymbol(loop.kind(), box.getCenterX() - 16, box.getMaxY() - 8, 0.6, Fill.NONE));
         double margin = model.boundaryEvents(activity).isEmpty() ? 8 : 32;
         double y = expanded ? box.getY() + 13 : box.getCenterY() + 4;
-        labels.addAll(DiagramLabelLayout.centred(messages.label(activity), box.getCenterX(), y, box.getWidth() - margin));
+        labels.addAll(
+                DiagramLabelLayout.centred(messages.label(activity), box.getCenterX(), y, box.getWidth() - margin));
     }
 
     /** Draws annotations, groups and data objects. */
@@ -173,9 +176,10 @@ final class BpmnDiagramRenderer {
                         ? Math.max(bounds.getCenterX(), bounds.getX() + longest / 2)
                         : bounds.getCenterX())
                 .orElse(x);
-        double y = box.map(bounds -> bounds.getMaxY() < top - 20 && layout.kind().equals("BPMNShape")
-                        ? bounds.getMaxY() - name.size() * DiagramLabelLayout.LINE_HEIGHT
-                        : bounds.getY())
+        double y = box.map(
+                        bounds -> bounds.getMaxY() < top - 20 && layout.kind().equals("BPMNShape")
+                                ? bounds.getMaxY() - name.size() * DiagramLabelLayout.LINE_HEIGHT
+                                : bounds.getY())
                 .orElse(top);
         labels.addAll(DiagramLabelLayout.below(name, middle, y));
     }

@@ -10,7 +10,8 @@ import java.util.Optional;
 /** The symbols inside BPMN events, gateways and tasks, each 20 units wide and centred on the origin. */
 final class BpmnSymbols {
 
-    private static final Shape ENVELOPE = join(polyline(-9, -6, 9, -6, 9, 6, -9, 6, -9, -6), polyline(-9, -6, 0, 1, 9, -6));
+    private static final Shape ENVELOPE =
+            join(polyline(-9, -6, 9, -6, 9, 6, -9, 6, -9, -6), polyline(-9, -6, 0, 1, 9, -6));
     private static final Shape PLUS = join(polyline(-10, 0, 10, 0), polyline(0, -10, 0, 10));
     private static final Shape CROSS = join(polyline(-7, -7, 7, 7), polyline(7, -7, -7, 7));
     private static final Shape REWIND = polyline(0, 0, 0, -6, -8, 0, 0, 6, 0, 0, 8, -6, 8, 6, 0, 0);
@@ -44,7 +45,10 @@ final class BpmnSymbols {
             Map.entry("receiveTask", ENVELOPE),
             Map.entry(
                     "businessRuleTask",
-                    join(polyline(-9, -7, 9, -7, 9, 7, -9, 7, -9, -7), polyline(-9, -2, 9, -2), polyline(-4, -2, -4, 7))),
+                    join(
+                            polyline(-9, -7, 9, -7, 9, 7, -9, 7, -9, -7),
+                            polyline(-9, -2, 9, -2),
+                            polyline(-4, -2, -4, 7))),
             Map.entry("folded", join(polyline(-10, -10, 10, -10, 10, 10, -10, 10, -10, -10), PLUS)),
             Map.entry(
                     "multiInstanceLoopCharacteristics",

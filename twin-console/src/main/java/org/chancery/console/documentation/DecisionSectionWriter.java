@@ -22,7 +22,9 @@ record DecisionSectionWriter(DecisionModel decision, ManualMessages messages) {
             chapter.appendElement("p").appendElement("code").text(decision.expression());
             return;
         }
-        chapter.appendElement("p").addClass("lead").text(DecisionTableViewer.formatHitPolicy(decision, key -> messages.getOrDefault(key, key)));
+        chapter.appendElement("p")
+                .addClass("lead")
+                .text(DecisionTableViewer.formatHitPolicy(decision, key -> messages.getOrDefault(key, key)));
         boolean wide = decision.inputs().size() + decision.outputs().size() > MAX_COLUMNS;
         List<String> headers = new ArrayList<>(List.of(label("row")));
         headers.addAll(headers("when", decision.inputs(), wide));
@@ -61,7 +63,9 @@ record DecisionSectionWriter(DecisionModel decision, ManualMessages messages) {
         return List.of(IntStream.range(0, Math.min(columns.size(), entries.size()))
                 .filter(i -> !formatEntry(columns.get(i), entries.get(i)).equals("-"))
                 .mapToObj(i -> messages.message(
-                        "pair", ManualMessages.abbreviate(columns.get(i).title(messages.serviceTexts())), formatEntry(columns.get(i), entries.get(i))))
+                        "pair",
+                        ManualMessages.abbreviate(columns.get(i).title(messages.serviceTexts())),
+                        formatEntry(columns.get(i), entries.get(i))))
                 .collect(Collectors.joining(messages.message("semicolon"))));
     }
 

@@ -28,8 +28,9 @@ final class DiagramLabelLayout {
     }
 
     static List<String> wrap(String name, double width) {
-        String text =
-                ManualMessages.truncate(name, MAX_LENGTH).replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+        String text = ManualMessages.truncate(name, MAX_LENGTH)
+                .replaceAll("[\\s\\p{Cntrl}]+", " ")
+                .strip();
         BreakIterator breaks = BreakIterator.getLineInstance(Locale.ROOT);
         breaks.setText(text);
         List<String> lines = new ArrayList<>();

@@ -33,9 +33,13 @@ record DiagramPage(String title, Rectangle2D viewport, List<GraphicPrimitive> pr
         primitives.forEach(one -> bounds.add(one.bounds()));
         double overviewScale = Math.min(0.9, Math.min(WIDTH / bounds.getWidth(), HEIGHT / bounds.getHeight()));
         List<DiagramPage> pages = new ArrayList<>();
-        pages.add(new DiagramPage(messages.message("diagram.whole", name), viewport(bounds.getX(), bounds.getY(), overviewScale), primitives));
+        pages.add(new DiagramPage(
+                messages.message("diagram.whole", name),
+                viewport(bounds.getX(), bounds.getY(), overviewScale),
+                primitives));
         double scale = MIN_LEGIBLE_SCALE;
-        while ((long) pageCount(bounds.getWidth(), WIDTH / scale) * pageCount(bounds.getHeight(), HEIGHT / scale) > MAX_DETAIL_PAGES) {
+        while ((long) pageCount(bounds.getWidth(), WIDTH / scale) * pageCount(bounds.getHeight(), HEIGHT / scale)
+                > MAX_DETAIL_PAGES) {
             scale *= 0.9;
         }
         if (overviewScale < scale) {
@@ -44,7 +48,8 @@ record DiagramPage(String title, Rectangle2D viewport, List<GraphicPrimitive> pr
         return pages;
     }
 
-    private static List<DiagramPage> detailPages(String name, List<GraphicPrimitive> primitives, Rectangle2D bounds, double scale, ManualMessages messages) {
+    private static List<DiagramPage> detailPages(
+            String name, List<GraphicPrimitive> primitives, Rectangle2D bounds, double scale, ManualMessages messages) {
         int rows = pageCount(bounds.getHeight(), HEIGHT / scale);
         int columns = pageCount(bounds.getWidth(), WIDTH / scale);
         List<DiagramPage> parts = new ArrayList<>();
@@ -58,8 +63,10 @@ record DiagramPage(String title, Rectangle2D viewport, List<GraphicPrimitive> pr
                         .filter(one -> one.bounds().intersects(viewport))
                         .toList();
                 if (visible.stream().anyMatch(GraphicPrimitive.Label.class::isInstance)) {
-                    parts.add(
-                            new DiagramPage(messages.message("diagram.part", name, row + 1, rows, column + 1, columns), viewport, visible));
+                    parts.add(new DiagramPage(
+                            messages.message("diagram.part", name, row + 1, rows, column + 1, columns),
+                            viewport,
+                            visible));
                 }
             }
         }

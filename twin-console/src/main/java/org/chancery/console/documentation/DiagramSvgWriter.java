@@ -20,7 +20,8 @@ final class DiagramSvgWriter {
         Rectangle2D viewport = page.viewport();
         Element svg = add(parent, "svg").attr("role", "img").attr("aria-label", page.title());
         // Element.attr would convert the name to lower case
-        svg.attributes().put("viewBox", format(viewport.getX(), viewport.getY(), viewport.getWidth(), viewport.getHeight()));
+        svg.attributes()
+                .put("viewBox", format(viewport.getX(), viewport.getY(), viewport.getWidth(), viewport.getHeight()));
         for (GraphicPrimitive primitive : page.primitives()) {
             switch (primitive) {
                 case Line line ->

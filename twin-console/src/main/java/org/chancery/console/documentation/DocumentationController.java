@@ -8,10 +8,10 @@ import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -47,7 +47,8 @@ class DocumentationController {
             throws InterruptedException {
         Actor actor = CurrentUser.actor();
         DraftService drafts = engine.workbench().drafts();
-        ModelRevisionRef ref = ModelRevisionRef.parse(named).orElseThrow(() -> new EngineException.NotFound("definition", named));
+        ModelRevisionRef ref =
+                ModelRevisionRef.parse(named).orElseThrow(() -> new EngineException.NotFound("definition", named));
         ModelFiles files = drafts.files(actor, ref);
         String service = switch (ref) {
             case ModelRevisionRef.DeployedVersion version -> version.service();
@@ -59,7 +60,8 @@ class DocumentationController {
             return errorResponse(new DocumentationException(DocumentationException.Reason.BUSY), locale);
         }
         try {
-            ServiceManual manual = new ServiceManual(service, ref, files, ManualMessages.of(texts, locale, service, files));
+            ServiceManual manual =
+                    new ServiceManual(service, ref, files, ManualMessages.of(texts, locale, service, files));
             return format.equals("pdf") ? pdf(manual, fileName(service, ref)) : html(manual);
         } catch (DocumentationException e) {
             return errorResponse(e, locale);

@@ -3,7 +3,6 @@ package org.chancery.console.documentation;
 /** Thrown if a document cannot be generated. The message is the key of a text with the cause and the remedy. */
 final class DocumentationException extends RuntimeException {
 
-
     enum Reason {
         TOO_LARGE,
         NO_FONT,

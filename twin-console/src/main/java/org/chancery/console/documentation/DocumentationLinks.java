@@ -10,7 +10,6 @@ import org.springframework.web.util.UriUtils;
 /** Links to a revision's documentation in the user's language, as HTML and as PDF, each in a new tab. */
 public class DocumentationLinks extends Span {
 
-
     public DocumentationLinks(ModelRevisionRef revision) {
         addClassName("documentation-links");
         add(link(revision, "html"), new Span(" · "), link(revision, "pdf"));

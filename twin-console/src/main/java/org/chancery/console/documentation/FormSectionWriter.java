@@ -105,10 +105,11 @@ record FormSectionWriter(String key, Optional<JsonNode> schema, ManualMessages m
             text(validate, rule).ifPresent(bound -> rules.add(messages.message("rule." + rule, bound)));
         }
         text(field, "decimalDigits")
-                .ifPresent(digits -> rules.add(messages.message(digits.equals("0") ? "rule.whole" : "rule.decimals", digits)));
+                .ifPresent(digits ->
+                        rules.add(messages.message(digits.equals("0") ? "rule.whole" : "rule.decimals", digits)));
         text(field.path("properties"), "check")
-                .ifPresent(
-                        check -> rules.add(messages.message("rule.check", messages.getOrDefault("documentation.check." + check, check))));
+                .ifPresent(check -> rules.add(
+                        messages.message("rule.check", messages.getOrDefault("documentation.check." + check, check))));
         text(field.path("conditional"), "hide").ifPresent(test -> rules.add(messages.message("rule.hidden", test)));
         return rules.stream();
     }
@@ -122,7 +123,10 @@ record FormSectionWriter(String key, Optional<JsonNode> schema, ManualMessages m
         return field.stream()
                 .flatMap(one -> one.path("values").valueStream())
                 .filter(option -> text(option, "value").orElse("").equals(sides[sides.length - 1]))
-                .map(option -> messages.message("pair", ManualMessages.abbreviate(label(field.get())), ManualMessages.abbreviate(label(option))))
+                .map(option -> messages.message(
+                        "pair",
+                        ManualMessages.abbreviate(label(field.get())),
+                        ManualMessages.abbreviate(label(option))))
                 .findFirst()
                 .orElse(choice);
     }

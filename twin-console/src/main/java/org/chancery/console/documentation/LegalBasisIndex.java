@@ -40,7 +40,9 @@ final class LegalBasisIndex {
             chapter.appendElement("p").text(messages.message("law.none"));
             return;
         }
-        PrintableTable table = new PrintableTable(chapter, List.of(messages.message("law.provision"), messages.message("law.for")), List.of(1, 1));
-        references.forEach((provision, all) -> table.addRow(provision, String.join(messages.message("semicolon"), all)));
+        PrintableTable table = new PrintableTable(
+                chapter, List.of(messages.message("law.provision"), messages.message("law.for")), List.of(1, 1));
+        references.forEach(
+                (provision, all) -> table.addRow(provision, String.join(messages.message("semicolon"), all)));
     }
 }

@@ -32,7 +32,8 @@ record ManualMessages(MessageBundles console, Locale locale, Map<String, String>
                 console,
                 locale,
                 properties.stringPropertyNames().stream()
-                        .collect(Collectors.toMap(key -> key, key -> truncate(properties.getProperty(key), MAX_TEXT_LENGTH))));
+                        .collect(Collectors.toMap(
+                                key -> key, key -> truncate(properties.getProperty(key), MAX_TEXT_LENGTH))));
     }
 
     /** Shortens a text for use in a reference. */

@@ -87,7 +87,8 @@ final class ManualPdfRenderer {
         return page;
     }
 
-    private static void addDiagramsAndFooters(PDDocument document, ServiceManual manual, PdfPageWriter writer) throws IOException {
+    private static void addDiagramsAndFooters(PDDocument document, ServiceManual manual, PdfPageWriter writer)
+            throws IOException {
         PDOutlineItem steps = document.getDocumentCatalog()
                 .getDocumentOutline()
                 .getFirstChild()

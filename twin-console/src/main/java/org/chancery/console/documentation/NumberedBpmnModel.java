@@ -31,7 +31,10 @@ final class NumberedBpmnModel {
 
     /** @param offset the number of steps in the service's earlier files */
     NumberedBpmnModel(String xml, int offset) {
-        elements = LenientBpmnElement.parse(xml).selfAndDescendants().limit(MAX_ELEMENTS + 1L).toList();
+        elements = LenientBpmnElement.parse(xml)
+                .selfAndDescendants()
+                .limit(MAX_ELEMENTS + 1L)
+                .toList();
         DocumentationException.checkLimit(MAX_ELEMENTS, elements.size());
         elements.forEach(this::index);
         byId.remove("");

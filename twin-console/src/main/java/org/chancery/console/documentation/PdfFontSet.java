@@ -70,7 +70,9 @@ final class PdfFontSet implements Closeable {
                 files.add(one);
                 found.add(new TTFParser().parse(one));
             }
-            if (!found.isEmpty() && found.getFirst().getTableMap().containsKey("glyf") && hasGlyph(found.getFirst(), '办')) {
+            if (!found.isEmpty()
+                    && found.getFirst().getTableMap().containsKey("glyf")
+                    && hasGlyph(found.getFirst(), '办')) {
                 return Optional.of(found.getFirst());
             }
             LOG.warn("{} has no Chinese characters with TrueType outlines", file);

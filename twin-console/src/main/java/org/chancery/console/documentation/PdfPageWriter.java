@@ -43,7 +43,12 @@ final class PdfPageWriter {
         AffineTransform toPage = new AffineTransform(scale, 0, 0, -scale, MARGIN, BOTTOM + DiagramPage.HEIGHT);
         toPage.translate(-diagram.viewport().getX(), -diagram.viewport().getY());
         try (PDPageContentStream stream = new PDPageContentStream(document, page)) {
-            drawText(stream, diagram.title(), 13, 0, AffineTransform.getTranslateInstance(MARGIN, BOTTOM + DiagramPage.HEIGHT + 12));
+            drawText(
+                    stream,
+                    diagram.title(),
+                    13,
+                    0,
+                    AffineTransform.getTranslateInstance(MARGIN, BOTTOM + DiagramPage.HEIGHT + 12));
             stream.addRect(MARGIN, BOTTOM, (float) DiagramPage.WIDTH, (float) DiagramPage.HEIGHT);
             stream.clip();
             stream.transform(new Matrix(toPage));
@@ -65,9 +70,19 @@ final class PdfPageWriter {
     void addFooter(PDPage page, List<String> lines, String number) throws IOException {
         try (PDPageContentStream stream = new PDPageContentStream(document, page, AppendMode.APPEND, true, true)) {
             for (int i = 0; i < lines.size(); i++) {
-                drawText(stream, lines.get(i), FOOTER_FONT_SIZE, 0, AffineTransform.getTranslateInstance(MARGIN, 34 - 10.0 * i));
+                drawText(
+                        stream,
+                        lines.get(i),
+                        FOOTER_FONT_SIZE,
+                        0,
+                        AffineTransform.getTranslateInstance(MARGIN, 34 - 10.0 * i));
             }
-            drawText(stream, number, FOOTER_FONT_SIZE, 1, AffineTransform.getTranslateInstance(MARGIN + DiagramPage.WIDTH, 24));
+            drawText(
+                    stream,
+                    number,
+                    FOOTER_FONT_SIZE,
+                    1,
+                    AffineTransform.getTranslateInstance(MARGIN + DiagramPage.WIDTH, 24));
         }
     }
 

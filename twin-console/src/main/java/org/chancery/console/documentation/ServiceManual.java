@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.chancery.console.documentation.StepSectionWriter.SectionRef;
 import org.chancery.engine.DecisionModel;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.jsoup.nodes.DataNode;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
@@ -49,11 +49,14 @@ final class ServiceManual {
         this.files = files;
         this.messages = messages;
         for (String xml : files.filterBySuffix(".bpmn").values()) {
-            models.add(new NumberedBpmnModel(xml, models.stream().mapToInt(NumberedBpmnModel::stepCount).sum()));
+            models.add(new NumberedBpmnModel(
+                    xml, models.stream().mapToInt(NumberedBpmnModel::stepCount).sum()));
         }
         String version = switch (revision) {
-            case ModelRevisionRef.DeployedVersion one -> messages.message("version", service, String.valueOf(one.version()));
-            case ModelRevisionRef.DraftRevision one -> messages.message("draft", service, one.draft(), String.valueOf(one.revision()));
+            case ModelRevisionRef.DeployedVersion one ->
+                messages.message("version", service, String.valueOf(one.version()));
+            case ModelRevisionRef.DraftRevision one ->
+                messages.message("draft", service, one.draft(), String.valueOf(one.revision()));
         };
         footer = List.of(version, messages.message("hash", files.hash()));
         document.outputSettings().prettyPrint(false);
@@ -102,7 +105,9 @@ final class ServiceManual {
         if (draft) {
             cover.appendElement("p").addClass("draft").text(messages.message("draft.warning"));
         }
-        cover.appendElement("p").addClass("summary").text(messages.serviceTexts().getOrDefault("summary", ""));
+        cover.appendElement("p")
+                .addClass("summary")
+                .text(messages.serviceTexts().getOrDefault("summary", ""));
         footer.forEach(line -> cover.appendElement("p").text(line));
     }
 
@@ -125,10 +130,12 @@ final class ServiceManual {
         legalBasis.write(law);
         Element listing = addChapter("files");
         listing.appendElement("p").addClass("lead").text(messages.message("files.about"));
-        PrintableTable table = new PrintableTable(listing, List.of(messages.message("files.name"), "SHA-256"), List.of(1, 2));
+        PrintableTable table =
+                new PrintableTable(listing, List.of(messages.message("files.name"), "SHA-256"), List.of(1, 2));
         files.resources()
                 .keySet()
-                .forEach(name -> table.addRow(name, ModelFiles.hash(files.texts().get(name))));
+                .forEach(
+                        name -> table.addRow(name, ModelFiles.hash(files.texts().get(name))));
         document.select("section:has(> h2:only-child):not(#steps)").remove();
         DocumentationException.checkLimit(MAX_ELEMENTS, document.stream().count());
         DocumentationException.checkLimit(
@@ -147,12 +154,12 @@ final class ServiceManual {
     private void writeDecisions(Element chapter) {
         List<DecisionModel> all = DecisionModel.parseAll(files);
         DocumentationException.checkLimit(
-                MAX_RULES,
-                all.stream().mapToLong(one -> 1 + one.rules().size()).sum());
+                MAX_RULES, all.stream().mapToLong(one -> 1 + one.rules().size()).sum());
         int number = 0;
         for (DecisionModel decision : all) {
             String title = messages.message("decision.number", ++number, decision.title(messages.serviceTexts()));
-            decisions.putIfAbsent(decision.id(), new SectionRef("decision-" + number, ManualMessages.abbreviate(title)));
+            decisions.putIfAbsent(
+                    decision.id(), new SectionRef("decision-" + number, ManualMessages.abbreviate(title)));
             chapter.appendElement("h3").id("decision-" + number).text(title);
             new DecisionSectionWriter(decision, messages).write(chapter);
         }
@@ -183,18 +190,23 @@ final class ServiceManual {
     private void renderDiagrams() {
         for (NumberedBpmnModel model : models) {
             Optional<LenientBpmnElement> first = model.elementsOfKind("process").findFirst();
-            DocumentationException.checkLimit(MAX_DIAGRAM_PAGES, model.elementsOfKind("BPMNPlane").count());
+            DocumentationException.checkLimit(
+                    MAX_DIAGRAM_PAGES, model.elementsOfKind("BPMNPlane").count());
             model.elementsOfKind("BPMNPlane").forEach(plane -> {
                 String name = model.find(plane.attribute("bpmnElement"))
                         .filter(part -> !part.kind().equals("collaboration"))
                         .or(() -> first)
                         .map(messages::name)
                         .orElse("");
-                diagramPages.addAll(DiagramPage.paginate(ManualMessages.abbreviate(name), BpmnDiagramRenderer.render(model, plane, messages), messages));
+                diagramPages.addAll(DiagramPage.paginate(
+                        ManualMessages.abbreviate(name), BpmnDiagramRenderer.render(model, plane, messages), messages));
                 DocumentationException.checkLimit(MAX_DIAGRAM_PAGES, diagramPages.size());
                 DocumentationException.checkLimit(
                         MAX_ELEMENTS,
-                        diagramPages.stream().mapToInt(diagramPage -> diagramPage.primitives().size()).sum());
+                        diagramPages.stream()
+                                .mapToInt(
+                                        diagramPage -> diagramPage.primitives().size())
+                                .sum());
             });
         }
         if (diagramPages.isEmpty()) {

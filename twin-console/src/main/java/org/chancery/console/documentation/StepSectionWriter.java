@@ -15,7 +15,12 @@ import org.jsoup.nodes.Element;
  * @param forms form sections, by the key that steps use
  * @param decisions decision sections, by the key that steps use
  */
-record StepSectionWriter(NumberedBpmnModel model, ManualMessages messages, LegalBasisIndex legalBasis, Map<String, SectionRef> forms, Map<String, SectionRef> decisions) {
+record StepSectionWriter(
+        NumberedBpmnModel model,
+        ManualMessages messages,
+        LegalBasisIndex legalBasis,
+        Map<String, SectionRef> forms,
+        Map<String, SectionRef> decisions) {
 
     /** A reference to a section of the document. */
     record SectionRef(String anchor, String title) {}
@@ -44,12 +49,15 @@ record StepSectionWriter(NumberedBpmnModel model, ManualMessages messages, Legal
     }
 
     private String kindLabel(LenientBpmnElement step) {
-        boolean joins = step.kind().endsWith("Gateway") && model.outgoingFlows(step).size() < 2;
+        boolean joins =
+                step.kind().endsWith("Gateway") && model.outgoingFlows(step).size() < 2;
         String kind = step.kind() + (joins ? ".join" : "");
         String label = messages.getOrDefault("documentation.kind." + kind, step.kind());
         return step.eventDefinition()
                 .map(trigger -> messages.message(
-                        "kind.with", label, messages.getOrDefault("documentation.kind." + trigger.kind(), trigger.kind())))
+                        "kind.with",
+                        label,
+                        messages.getOrDefault("documentation.kind." + trigger.kind(), trigger.kind())))
                 .orElse(label);
     }
 
@@ -77,21 +85,27 @@ record StepSectionWriter(NumberedBpmnModel model, ManualMessages messages, Legal
         addDetail(cell, "how.purpose", step.property("purpose"));
         addDetail(cell, "how.promised", step.property("promised"));
         addDetail(cell, "how.statutory", step.property("statutory"));
-        addDetail(cell, "how.status", messages.getOrDefault("status." + step.property("status"), step.property("status")));
+        addDetail(
+                cell,
+                "how.status",
+                messages.getOrDefault("status." + step.property("status"), step.property("status")));
         step.eventDefinition().stream()
                 .flatMap(LenientBpmnElement::children)
                 .filter(when -> when.kind().startsWith("time") || when.kind().equals("condition"))
-                .forEach(when ->
-                        addDetail(cell, "how." + (when.kind().equals("condition") ? "if" : "when"), formatTime(when.text())));
+                .forEach(when -> addDetail(
+                        cell, "how." + (when.kind().equals("condition") ? "if" : "when"), formatTime(when.text())));
         step.child("multiInstanceLoopCharacteristics")
                 .ifPresent(loop -> addDetail(
                         cell,
                         "how.each",
-                        loop.child("loopCardinality").map(LenientBpmnElement::text).orElse(loop.attribute("collection"))));
+                        loop.child("loopCardinality")
+                                .map(LenientBpmnElement::text)
+                                .orElse(loop.attribute("collection"))));
         addDetail(cell, "how.target", formatTime(step.property("targetDuration")));
         addDetail(cell, "how.due", formatTime(step.attribute("dueDate")));
         addDetail(cell, "how.apart", references(step.property("separateFrom")));
-        addDetail(cell, "how.law", String.join(messages.message("semicolon"), legalBasis.collect(step, reference(step))));
+        addDetail(
+                cell, "how.law", String.join(messages.message("semicolon"), legalBasis.collect(step, reference(step))));
     }
 
     private static String formKey(LenientBpmnElement step) {
@@ -110,7 +124,8 @@ record StepSectionWriter(NumberedBpmnModel model, ManualMessages messages, Legal
                     : messages.message("time.minutes", time.toMinutes());
         } catch (DateTimeParseException notDuration) {
             String variable = text.replaceAll("^\\$\\{(\\w+)}$", "$1");
-            return messages.getOrDefault("documentation.time." + variable, messages.serviceTexts().getOrDefault("field." + variable, text));
+            return messages.getOrDefault(
+                    "documentation.time." + variable, messages.serviceTexts().getOrDefault("field." + variable, text));
         }
     }
 
@@ -145,7 +160,8 @@ record StepSectionWriter(NumberedBpmnModel model, ManualMessages messages, Legal
     }
 
     private void writeSuccessors(Element cell, LenientBpmnElement step) {
-        step.children("startEvent").forEach(first -> addFlow(cell, messages.message("next.within"), Optional.of(first)));
+        step.children("startEvent")
+                .forEach(first -> addFlow(cell, messages.message("next.within"), Optional.of(first)));
         for (LenientBpmnElement flow : model.outgoingFlows(step)) {
             Optional<String> condition = flow.child("conditionExpression").map(LenientBpmnElement::text);
             String label = messages.label(flow);
@@ -159,7 +175,8 @@ record StepSectionWriter(NumberedBpmnModel model, ManualMessages messages, Legal
         model.boundaryEvents(step)
                 .forEach(event -> addFlow(
                         cell,
-                        messages.message(event.attribute("cancelActivity").equals("false") ? "next.besides" : "next.instead"),
+                        messages.message(
+                                event.attribute("cancelActivity").equals("false") ? "next.besides" : "next.instead"),
                         Optional.of(event)));
     }
 
@@ -176,6 +193,7 @@ record StepSectionWriter(NumberedBpmnModel model, ManualMessages messages, Legal
 
     /** Truncates the name, since a step may be referenced any number of times. */
     private String reference(LenientBpmnElement step) {
-        return model.number(step).map(number -> number + ". ").orElse("") + ManualMessages.abbreviate(messages.name(step));
+        return model.number(step).map(number -> number + ". ").orElse("")
+                + ManualMessages.abbreviate(messages.name(step));
     }
 }

@@ -9,7 +9,6 @@ import org.chancery.engine.EngineException;
 /** Shows the result of the last action in a section of the page, and announces it to screen readers. */
 class ActionFeedback extends Div {
 
-
     private final transient ErrorMessages errors;
     private final Paragraph success = new Paragraph();
     private final Div problem = new Div();

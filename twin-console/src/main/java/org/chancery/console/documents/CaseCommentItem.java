@@ -9,7 +9,6 @@ import org.chancery.engine.DocumentService.State;
 /** Shows one comment with its author, time and unread status. */
 class CaseCommentItem extends ListItem {
 
-
     CaseCommentItem(DocumentPanelFactory context, Comment comment) {
         if (comment.unread()) {
             Span unread = new Span(getTranslation("papers.mention.unread"));

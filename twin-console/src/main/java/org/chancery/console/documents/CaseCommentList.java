@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.console.security.UserAccount;
 import org.chancery.console.security.CurrentUser;
+import org.chancery.console.security.UserAccount;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.DocumentService.Comment;
@@ -24,7 +24,6 @@ import org.chancery.engine.DocumentService.State;
 /** Lists a case's comments, oldest first, with a field for adding one. */
 class CaseCommentList extends Div {
 
-
     private static final String ID = "comment-text";
 
     private final transient DocumentPanelFactory context;
@@ -32,8 +31,8 @@ class CaseCommentList extends Div {
     private final transient Runnable onChange;
     private final Div list = new Div();
     private final Element text = new Element("textarea");
-    private final DataSubjectSelector subjects =
-            new DataSubjectSelector(getTranslation("papers.about.comment"), getTranslation("papers.about.comment.hint"));
+    private final DataSubjectSelector subjects = new DataSubjectSelector(
+            getTranslation("papers.about.comment"), getTranslation("papers.about.comment.hint"));
     private final NativeDetails about = new NativeDetails(getTranslation("papers.about.open"), subjects);
     private final ActionFeedback feedback;
     private transient Optional<List<Comment>> shown = Optional.empty();
@@ -71,7 +70,8 @@ class CaseCommentList extends Div {
         }
         if (!options.isEmpty()) {
             String label = getTranslation("papers.mention.label");
-            add(new SelectWithButton("comment-mention", label, options, getTranslation("papers.mention"), this::insertMention));
+            add(new SelectWithButton(
+                    "comment-mention", label, options, getTranslation("papers.mention"), this::insertMention));
         }
     }
 
@@ -91,7 +91,8 @@ class CaseCommentList extends Div {
                 .collect(Collectors.joining(", "));
         List<Actor> actors = mentioned.stream().map(UserAccount::actor).toList();
         if (feedback.run(
-                () -> context.documentService().commentAbout(CurrentUser.actor(), number, currentText(), actors, subjects.selectedIds()),
+                () -> context.documentService()
+                        .commentAbout(CurrentUser.actor(), number, currentText(), actors, subjects.selectedIds()),
                 getTranslation(names.isEmpty() ? "papers.comment.sent" : "papers.comment.mentioned", names))) {
             text.setProperty("value", "");
             subjects.clear();
@@ -119,7 +120,8 @@ class CaseCommentList extends Div {
         if (comment.unread()) {
             NativeButton read = new NativeButton(
                     getTranslation("papers.mention.read"),
-                    click -> execute(() -> documents.markMentionsRead(CurrentUser.actor(), number), "papers.mention.done"));
+                    click -> execute(
+                            () -> documents.markMentionsRead(CurrentUser.actor(), number), "papers.mention.done"));
             read.addClassName("link");
             item.add(read);
         }
@@ -128,7 +130,8 @@ class CaseCommentList extends Div {
             item.add(new WithdrawalConfirmation(
                     getTranslation("papers.comment.own"),
                     () -> execute(
-                            () -> documents.withdrawComment(CurrentUser.actor(), number, comment.id()), "papers.withdrawn")));
+                            () -> documents.withdrawComment(CurrentUser.actor(), number, comment.id()),
+                            "papers.withdrawn")));
         }
         return item;
     }

@@ -20,14 +20,13 @@ import org.chancery.engine.DocumentService.State;
 /** Lists a case's documents as links, with an upload field. */
 class CaseDocumentList extends Div {
 
-
     private final transient DocumentPanelFactory context;
     private final String number;
     private final transient Runnable onChange;
     private final Div list = new Div();
     private final ActionFeedback feedback;
-    private final DataSubjectSelector subjects =
-            new DataSubjectSelector(getTranslation("papers.about.document"), getTranslation("papers.about.document.hint"));
+    private final DataSubjectSelector subjects = new DataSubjectSelector(
+            getTranslation("papers.about.document"), getTranslation("papers.about.document.hint"));
     private final DocumentUploadField upload;
     private transient Optional<ViewState> shown = Optional.empty();
 
@@ -71,7 +70,8 @@ class CaseDocumentList extends Div {
             placeholder.addClassName("muted");
             return new ListItem(placeholder, byline);
         }
-        Anchor link = new Anchor(DocumentDownloadController.url(number, document.id()), document.name(), AnchorTarget.BLANK);
+        Anchor link =
+                new Anchor(DocumentDownloadController.url(number, document.id()), document.name(), AnchorTarget.BLANK);
         link.setRouterIgnore(true);
         link.getElement().setAttribute("data-icon", "clip");
         Span about = new Span(getTranslation(

@@ -6,12 +6,11 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.function.Function;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.DocumentService.DocumentSet;
+import org.chancery.engine.EngineException;
 
 /** Shows a case's documents and comments. Only changed lists are redrawn, which preserves the user's input. */
 class CaseDocumentsPanel extends Div {
-
 
     private final transient DocumentPanelFactory context;
     private final String number;

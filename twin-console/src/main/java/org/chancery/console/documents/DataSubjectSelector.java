@@ -5,13 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.HtmlCheckboxGroup;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.DocumentService.Party;
 
 /** Lets an author select the data subjects of a document or comment, whose erasure also erases it. */
 class DataSubjectSelector extends Div {
-
 
     private final String question;
     private final String hint;
@@ -51,7 +50,8 @@ class DataSubjectSelector extends Div {
     String describe(List<Party> subjects) {
         boolean all = parties.size() > 2
                 && parties.stream()
-                        .allMatch(party -> subjects.contains(party) || party.id().equals(Party.NEWCOMER));
+                        .allMatch(
+                                party -> subjects.contains(party) || party.id().equals(Party.NEWCOMER));
         String names = subjects.stream().map(this::label).collect(Collectors.joining(" · "));
         return getTranslation(all ? "papers.about.all" : "papers.about.these", names);
     }

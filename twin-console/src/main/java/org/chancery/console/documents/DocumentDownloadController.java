@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.engine.Engine;
 import org.chancery.engine.DocumentService.Content;
 import org.chancery.engine.DocumentService.Type;
+import org.chancery.engine.Engine;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -21,7 +21,8 @@ class DocumentDownloadController {
     /** Types that browsers display inline; all others are downloaded. */
     private static final Set<Type> INLINE_TYPES = Set.of(Type.PDF, Type.JPEG, Type.PNG);
 
-    private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
+    private static final String CONTENT_SECURITY_POLICY =
+            "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
 
     private final Engine engine;
 
@@ -43,7 +44,10 @@ class DocumentDownloadController {
         response.setContentLength(content.bytes().length);
         response.setHeader(
                 HttpHeaders.CONTENT_DISPOSITION,
-                disposition.filename(content.name(), StandardCharsets.UTF_8).build().toString());
+                disposition
+                        .filename(content.name(), StandardCharsets.UTF_8)
+                        .build()
+                        .toString());
         response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
         response.setHeader("X-Content-Type-Options", "nosniff");
         response.setHeader("Cross-Origin-Resource-Policy", "same-origin");

@@ -7,12 +7,12 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.chancery.console.security.AccountStore;
 import org.chancery.console.security.DisplayNameResolver;
-import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.Engine;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.DocumentService;
+import org.chancery.engine.Engine;
 
 /** Creates case document panels and holds their dependencies. */
 public final class DocumentPanelFactory {
@@ -57,7 +57,8 @@ public final class DocumentPanelFactory {
 
     /** Returns a line with the person, their organisation and the time. */
     Span byline(String person, String organisation, Instant at, Locale locale) {
-        String name = people.name(person, locale).orElseGet(() -> texts.getTranslation(people.placeholderKey(person), locale));
+        String name = people.name(person, locale)
+                .orElseGet(() -> texts.getTranslation(people.placeholderKey(person), locale));
         String author = texts.find("org." + organisation, locale)
                 .map(office -> texts.getTranslation("person.of", locale, name, office))
                 .orElse(name);

@@ -21,20 +21,23 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.chancery.console.security.CurrentUser;
 import org.chancery.engine.DocumentPolicy;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.DocumentService.Type;
+import org.chancery.engine.EngineException;
 import org.springframework.http.HttpStatus;
 
 /** A native file input with a button. {@code papers.js} posts the file to this element's URL. */
 @Tag("chancery-upload")
 class DocumentUploadField extends Component implements HasComponents {
 
-
     private static final String ID = "document-file";
 
     /** @param onResult called on the UI thread for each file, with the error if it was rejected */
-    DocumentUploadField(DocumentService documents, String number, DataSubjectSelector subjects, Consumer<Optional<EngineException>> onResult) {
+    DocumentUploadField(
+            DocumentService documents,
+            String number,
+            DataSubjectSelector subjects,
+            Consumer<Optional<EngineException>> onResult) {
         DocumentPolicy rules = documents.policy();
         List<Type> types = rules.types().stream().sorted().toList();
         NativeLabel label = new NativeLabel(getTranslation("papers.attach.label"));
@@ -46,8 +49,9 @@ class DocumentUploadField extends Component implements HasComponents {
         hint.setId(ID + "-hint");
         hint.addClassName("hint");
         add(subjects, label, hint);
-        String accepted =
-                types.stream().map(type -> type.mediaType() + ",." + type.extension()).collect(Collectors.joining(","));
+        String accepted = types.stream()
+                .map(type -> type.mediaType() + ",." + type.extension())
+                .collect(Collectors.joining(","));
         getElement()
                 .appendChild(new Element("input")
                         .setAttribute("type", "file")
@@ -68,19 +72,21 @@ class DocumentUploadField extends Component implements HasComponents {
     }
 
     /** The handler's URL is private to the session and works only while the element is displayed. */
-    private ElementRequestHandler uploadHandler(DocumentService documents, String number, Consumer<Optional<EngineException>> onResult) {
+    private ElementRequestHandler uploadHandler(
+            DocumentService documents, String number, Consumer<Optional<EngineException>> onResult) {
         return (request, response, session, owner) -> {
             if (!request.getMethod().equals("POST")) {
                 response.setStatus(HttpStatus.METHOD_NOT_ALLOWED.value());
                 return;
             }
             // ignore the declared length; one byte over the limit is enough for the engine to reject it
-            byte[] content = request.getInputStream().readNBytes(documents.policy().maxBytes() + 1);
+            byte[] content =
+                    request.getInputStream().readNBytes(documents.policy().maxBytes() + 1);
             String name = header(request, "X-Filename");
             // the selection is sent with the file, as the latest checkbox update may not have arrived
             Set<String> about = header(request, "X-About").lines().collect(Collectors.toSet());
-            Optional<EngineException> error =
-                    ActionFeedback.catchError(() -> documents.attachAbout(CurrentUser.actor(), number, name, content, about));
+            Optional<EngineException> error = ActionFeedback.catchError(
+                    () -> documents.attachAbout(CurrentUser.actor(), number, name, content, about));
             session.access(() -> getUI().ifPresent(ui -> ui.access(() -> onResult.accept(error))));
             response.setStatus(HttpStatus.NO_CONTENT.value());
         };

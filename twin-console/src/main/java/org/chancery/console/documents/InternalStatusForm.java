@@ -9,7 +9,6 @@ import org.chancery.engine.DocumentService.InternalStatus;
 /** Shows and changes a case's internal status in the user's organisation. */
 class InternalStatusForm extends Div {
 
-
     private final SelectWithButton select;
     private InternalStatus shown;
 
@@ -25,7 +24,8 @@ class InternalStatusForm extends Div {
                 options,
                 getTranslation("papers.status.set"),
                 selected -> feedback.run(
-                        () -> context.documentService().setInternalStatus(CurrentUser.actor(), number, InternalStatus.valueOf(selected)),
+                        () -> context.documentService()
+                                .setInternalStatus(CurrentUser.actor(), number, InternalStatus.valueOf(selected)),
                         getTranslation("papers.status.done", options.get(selected))));
         add(select, feedback);
     }

@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.chancery.console.security.UserAccount;
 import org.chancery.console.security.AccountStore;
 import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.UserAccount;
 import org.chancery.engine.Actor;
 
 /** Resolves mentions in comments: {@code @} followed by a clerk's user name. */
@@ -61,6 +61,7 @@ record MentionResolver(AccountStore accounts, DisplayNameResolver people) {
     }
 
     private Optional<UserAccount> findClerk(String username) {
-        return accounts.findByUsername(username).filter(account -> account.actor().hasRole(Actor.Role.CLERK));
+        return accounts.findByUsername(username)
+                .filter(account -> account.actor().hasRole(Actor.Role.CLERK));
     }
 }

@@ -11,8 +11,8 @@ import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.cases.CaseView;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.DocumentService;
@@ -23,7 +23,6 @@ import org.chancery.engine.ShardRegistry;
 @Route("mentions")
 @RolesAllowed("CLERK")
 public class MentionsView extends AbstractConsoleView {
-
 
     private final transient DocumentPanelFactory context;
     private final ActionFeedback feedback;
@@ -67,7 +66,9 @@ public class MentionsView extends AbstractConsoleView {
         item.addComponentAsFirst(new RouterLink((mention.title() + " " + number).strip(), CaseView.class, number));
         if (!mention.isRead()) {
             NativeButton read = new NativeButton(t("papers.mention.read"), click -> {
-                feedback.runAndFocus(() -> context.documentService().markMentionsRead(CurrentUser.actor(), number), t("papers.mention.done"));
+                feedback.runAndFocus(
+                        () -> context.documentService().markMentionsRead(CurrentUser.actor(), number),
+                        t("papers.mention.done"));
                 refresh();
             });
             read.addClassName("link");

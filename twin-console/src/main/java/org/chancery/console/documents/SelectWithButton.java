@@ -10,7 +10,6 @@ import org.chancery.console.shell.HtmlSelect;
 /** A select with a separate button, so that browsing the options with the arrow keys triggers nothing. */
 class SelectWithButton extends Div {
 
-
     private final HtmlSelect select;
 
     /** @param options labels by value, in display order */

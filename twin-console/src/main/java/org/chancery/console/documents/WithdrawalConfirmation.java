@@ -6,7 +6,6 @@ import com.vaadin.flow.component.html.NativeDetails;
 /** Asks for confirmation before withdrawing an item, which cannot be undone. */
 class WithdrawalConfirmation extends NativeDetails {
 
-
     /** @param itemName the item's name, for screen readers */
     WithdrawalConfirmation(String itemName, Runnable withdraw) {
         addClassName("withdrawal");

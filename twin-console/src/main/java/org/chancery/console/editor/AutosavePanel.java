@@ -12,14 +12,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.DraftSession;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 
 /** Saves each change. Rejected changes are retained and shown with the error until they are saved or discarded. */
 class AutosavePanel extends Div {
-
 
     private final transient WorkbenchContext context;
     private final transient Runnable onSaved;

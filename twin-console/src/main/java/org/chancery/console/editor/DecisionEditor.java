@@ -9,7 +9,6 @@ import org.chancery.engine.ModelFiles;
 @NpmPackage(value = "camunda-dmn-moddle", version = "1.3.1")
 final class DecisionEditor extends DraftFileEditor {
 
-
     DecisionEditor() {
         super("decision");
     }

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.chancery.console.editor.DraftFileEditor.Marker;
 import org.chancery.console.shell.LabelledField;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.DraftSession;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.DraftService.Comment;
@@ -22,7 +22,6 @@ import org.chancery.engine.EngineException;
 
 /** Lists a file's comments, unresolved ones first, with a form for commenting on the selected element. */
 class DraftCommentList extends EditorAnnotationList {
-
 
     private final transient WorkbenchContext context;
     private final transient Predicate<Runnable> executor;
@@ -37,13 +36,16 @@ class DraftCommentList extends EditorAnnotationList {
     private String element = "";
 
     /** @param executor runs an engine command and returns whether it succeeded */
-    DraftCommentList(WorkbenchContext context, Predicate<Runnable> executor, Consumer<String> onSelect, Runnable onChange) {
+    DraftCommentList(
+            WorkbenchContext context, Predicate<Runnable> executor, Consumer<String> onSelect, Runnable onChange) {
         super("edit-comments", onSelect);
         this.context = context;
         this.executor = executor;
         this.onChange = onChange;
         text = LabelledField.textArea("comment-text", getTranslation("edit.comment.text"), "");
-        text.inputElement().setAttribute("rows", "2").setAttribute("maxlength", String.valueOf(DraftService.MAX_COMMENT_LENGTH));
+        text.inputElement()
+                .setAttribute("rows", "2")
+                .setAttribute("maxlength", String.valueOf(DraftService.MAX_COMMENT_LENGTH));
         NativeButton add = new NativeButton(getTranslation("edit.comment.add"), click -> addComment());
         add.setId("add-comment");
         add.addClassName("action");
@@ -77,7 +79,9 @@ class DraftCommentList extends EditorAnnotationList {
         element = selected;
         targetLabel.setText(getTranslation(
                 "edit.comment.about",
-                selected.isEmpty() ? getTranslation("edit.whole-file") : elementName(selected, currentDraft.texts(getLocale()))));
+                selected.isEmpty()
+                        ? getTranslation("edit.whole-file")
+                        : elementName(selected, currentDraft.texts(getLocale()))));
     }
 
     /** Refreshes the selected element's name, which a save may have changed. */
@@ -86,7 +90,8 @@ class DraftCommentList extends EditorAnnotationList {
     }
 
     private void addComment() {
-        if (executor.test(() -> drafts().addComment(currentDraft.actor(), currentDraft.id(), file, element, text.value()))) {
+        if (executor.test(
+                () -> drafts().addComment(currentDraft.actor(), currentDraft.id(), file, element, text.value()))) {
             text.clear();
             refresh();
         }
@@ -120,14 +125,14 @@ class DraftCommentList extends EditorAnnotationList {
     }
 
     private ListItem item(Comment comment, Map<String, String> texts) {
-        Span by = new Span(
-                context.personName(comment.by(), getLocale()) + " · " + context.time().dateTime(comment.at(), getLocale()));
+        Span by = new Span(context.personName(comment.by(), getLocale()) + " · "
+                + context.time().dateTime(comment.at(), getLocale()));
         by.addClassName("muted");
         ListItem item = new ListItem(elementLink(comment.element(), texts), by);
         comment.resolvedBy()
                 .ifPresentOrElse(
-                        person -> item.add(
-                                new Span(getTranslation("edit.comment.resolved", context.personName(person, getLocale())))),
+                        person -> item.add(new Span(
+                                getTranslation("edit.comment.resolved", context.personName(person, getLocale())))),
                         () -> item.add(resolveButton(comment)));
         item.setClassName("resolved", comment.resolvedBy().isPresent());
         item.add(new Paragraph(comment.text()));
@@ -141,7 +146,8 @@ class DraftCommentList extends EditorAnnotationList {
         });
         resolve.addClassNames("link", "resolve");
         resolve.setVisible(form.isVisible()
-                && (currentDraft.actor().hasRole(Actor.Role.ANALYST) || currentDraft.actor().hasRole(Actor.Role.ADMINISTRATOR)));
+                && (currentDraft.actor().hasRole(Actor.Role.ANALYST)
+                        || currentDraft.actor().hasRole(Actor.Role.ADMINISTRATOR)));
         return resolve;
     }
 

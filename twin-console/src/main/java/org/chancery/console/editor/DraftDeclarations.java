@@ -23,8 +23,8 @@ final class DraftDeclarations {
         Map<String, String> declared = new LinkedHashMap<>();
         for (String file : files) {
             try {
-                NodeList all =
-                        ModelXmlParser.parse(file.getBytes(StandardCharsets.UTF_8)).getElementsByTagNameNS("*", kind);
+                NodeList all = ModelXmlParser.parse(file.getBytes(StandardCharsets.UTF_8))
+                        .getElementsByTagNameNS("*", kind);
                 for (int i = 0; i < all.getLength(); i++) {
                     Element one = (Element) all.item(i);
                     add(declared, one.getAttribute("id"), one.getAttribute("name"));

@@ -15,17 +15,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.console.shell.ConsoleNavigator;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.ModelFiles;
 
 /** Edits a draft's files, one at a time. The URL may select a {@code file} and an {@code element} in it. */
 @Route("workbench/edit")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObserver {
-
 
     private final Div workspace = new Div();
     private final EditorToolbar bar;
@@ -47,7 +46,11 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
         autosave = new AutosavePanel(context, this::onSaved, this::reopen);
         findings = new EditorFindingList(context, this::select, this::updateMarkers);
         comments = new DraftCommentList(context, this::tryExecute, this::select, this::updateMarkers);
-        bar = new EditorToolbar(file -> afterFlush(() -> navigateToFile(file)), this::addFile, this::removeFile, autosave.statusIndicator());
+        bar = new EditorToolbar(
+                file -> afterFlush(() -> navigateToFile(file)),
+                this::addFile,
+                this::removeFile,
+                autosave.statusIndicator());
         frame.addClassName("edit-frame");
         Div annotations = new Div(findings, comments);
         annotations.addClassName("edit-remarks");
@@ -63,7 +66,8 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
     @Override
     protected Component createContent(DraftSession draft) {
         EditorState before = state;
-        EditorState requested = new EditorState(draft.id(), selectedFile(draft), parameter("element").orElse(""), draft.canEdit());
+        EditorState requested = new EditorState(
+                draft.id(), selectedFile(draft), parameter("element").orElse(""), draft.canEdit());
         currentDraft = draft;
         state = requested;
         boolean stale = autosave.updateDraft(draft);
@@ -74,7 +78,8 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
         } else if ((stale || before.editable() != requested.editable()) && editor != null) {
             editor.flush(this::reopen); // retain the latest input, even if saving it is rejected
         }
-        if (!requested.element().isEmpty() && (before == null || !before.element().equals(requested.element()))) {
+        if (!requested.element().isEmpty()
+                && (before == null || !before.element().equals(requested.element()))) {
             select(requested.element());
         }
         bar.show(editableFiles(draft.files()), requested.selectedFile(), requested.editable(), main(draft));
@@ -104,7 +109,8 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
 
     private void createEditor() {
         frame.removeAll();
-        editor = FileEditorFactory.create(state.selectedFile(), context.people()).orElse(null);
+        editor =
+                FileEditorFactory.create(state.selectedFile(), context.people()).orElse(null);
         if (editor == null) {
             Paragraph none = new Paragraph(t("edit.no-editor"));
             none.addClassName("empty");

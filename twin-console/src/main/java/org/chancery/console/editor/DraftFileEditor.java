@@ -94,7 +94,8 @@ abstract class DraftFileEditor extends Div {
         openFile = new OpenFile(file, files.texts().get(file), config.texts(), editable, listener);
         knownFiles = new HashMap<>(files.texts());
         Map<String, Object> options = new HashMap<>(config.options());
-        options.putAll(Map.of("opening", ++generation, "file", file, "content", openFile.content(), "editable", editable));
+        options.putAll(
+                Map.of("opening", ++generation, "file", file, "content", openFile.content(), "editable", editable));
         editorElement.callJsFunction("show", JsonMapper.shared().writeValueAsString(options));
     }
 
@@ -121,7 +122,8 @@ abstract class DraftFileEditor extends Div {
         Map<String, String> messages = messages("all.", language());
         messages.putAll(messages(kind + ".", language()));
         Map<String, Object> options = new HashMap<>(extraOptions);
-        options.putAll(Map.of("texts", texts.entriesByLanguage(), "language", language().toString(), "words", messages));
+        options.putAll(Map.of(
+                "texts", texts.entriesByLanguage(), "language", language().toString(), "words", messages));
         return new EditorConfig(options, texts::apply);
     }
 
@@ -148,7 +150,6 @@ abstract class DraftFileEditor extends Div {
     }
 
     private final class ClientBridge extends Component {
-
 
         ClientBridge(Element element) {
             super(element);

@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 /** A list below the editor with annotations on the elements of the open file. */
 abstract class EditorAnnotationList extends NativeDetails {
 
-
     private final transient Consumer<String> onSelect;
 
     EditorAnnotationList(String id, Consumer<String> onSelect) {

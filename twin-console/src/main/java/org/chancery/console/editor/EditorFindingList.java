@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.chancery.console.editor.DraftFileEditor.Marker;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ModelCheckService.Result;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ModelCheckService.Result;
 import org.chancery.engine.ModelFiles;
 
 /** Lists a file's check results. Checks run in the background, one at a time, and skip intermediate saves. */
@@ -102,7 +102,8 @@ class EditorFindingList extends EditorAnnotationList {
                 show(result);
             };
         } catch (RuntimeException e) {
-            EngineException error = e instanceof EngineException engineError ? engineError : new EngineException.Failed("checks", e);
+            EngineException error =
+                    e instanceof EngineException engineError ? engineError : new EngineException.Failed("checks", e);
             return () -> {
                 markers = List.of();
                 getElement().removeAttribute("data-found");

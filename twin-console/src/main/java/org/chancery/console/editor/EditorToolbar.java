@@ -26,7 +26,11 @@ class EditorToolbar extends Div {
     private final Div fileControls = new Div();
     private transient List<Object> shown = List.of();
 
-    EditorToolbar(Consumer<String> onSelect, BiConsumer<DraftFileTemplate, String> onAdd, Runnable onRemove, Component state) {
+    EditorToolbar(
+            Consumer<String> onSelect,
+            BiConsumer<DraftFileTemplate, String> onAdd,
+            Runnable onRemove,
+            Component state) {
         this.onSelect = onSelect;
         this.onAdd = onAdd;
         this.onRemove = onRemove;
@@ -84,7 +88,8 @@ class EditorToolbar extends Div {
         label.setFor("new-kind");
         Div kindField = new Div(label, kind);
         kindField.addClassName("ground-field");
-        LabelledField name = LabelledField.textInput("new-name", getTranslation("edit.add.name"), getTranslation("edit.add.name.hint"));
+        LabelledField name = LabelledField.textInput(
+                "new-name", getTranslation("edit.add.name"), getTranslation("edit.add.name.hint"));
         Paragraph problem = new Paragraph();
         problem.addClassName("edit-problem");
         problem.getElement().setAttribute("role", "alert");

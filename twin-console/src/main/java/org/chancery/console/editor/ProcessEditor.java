@@ -18,7 +18,6 @@ import org.chancery.engine.ModelFiles;
 @NpmPackage(value = "bpmn-js-i18n", version = "2.3.0")
 final class ProcessEditor extends DraftFileEditor {
 
-
     private final transient Set<String> departments;
 
     /** @param departments the departments that have accounts */

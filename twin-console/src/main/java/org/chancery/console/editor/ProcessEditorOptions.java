@@ -36,7 +36,8 @@ final class ProcessEditorOptions {
         Map<String, Map<String, String>> choices = Map.of(
                 "forms", DraftDeclarations.findForms(files),
                 "decisions", DraftDeclarations.find(files.filterBySuffix(".dmn").values(), "decision"),
-                "processes", DraftDeclarations.find(files.filterBySuffix(".bpmn").values(), "process"),
+                "processes",
+                        DraftDeclarations.find(files.filterBySuffix(".bpmn").values(), "process"),
                 "departments", departments(files, staffed, language),
                 "statuses", statuses,
                 "yesOrNo", new TreeMap<>(Map.of("true", messages.get("own.yes"), "false", messages.get("own.no"))));

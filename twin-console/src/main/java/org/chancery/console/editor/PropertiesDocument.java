@@ -106,7 +106,8 @@ final class PropertiesDocument {
         try {
             return new Entry(raw, parseProperty(raw));
         } catch (IllegalArgumentException badEscape) {
-            return new Entry(raw, parseProperty(raw.replace("\\", "\\\\"))); // show it verbatim, so that the user can fix it
+            return new Entry(
+                    raw, parseProperty(raw.replace("\\", "\\\\"))); // show it verbatim, so that the user can fix it
         }
     }
 
@@ -117,6 +118,8 @@ final class PropertiesDocument {
         } catch (IOException e) {
             throw new UncheckedIOException("reading from memory cannot fail", e);
         }
-        return properties.stringPropertyNames().stream().findFirst().map(key -> Map.entry(key, properties.getProperty(key)));
+        return properties.stringPropertyNames().stream()
+                .findFirst()
+                .map(key -> Map.entry(key, properties.getProperty(key)));
     }
 }

@@ -6,7 +6,6 @@ import org.chancery.engine.ModelFiles;
 /** Edits a text file side by side with its counterpart in the other language. */
 final class TranslationEditor extends DraftFileEditor {
 
-
     TranslationEditor() {
         super("texts");
     }

@@ -54,7 +54,8 @@ final class UnsavedChanges {
         Set<String> conflicts = new TreeSet<>(pending.keySet());
         conflicts.removeIf(file -> {
             String savedText = saved.texts().get(file);
-            return Objects.equals(savedText, base.get(file)) || pending.get(file).equals(savedText);
+            return Objects.equals(savedText, base.get(file))
+                    || pending.get(file).equals(savedText);
         });
         return conflicts;
     }

@@ -12,10 +12,10 @@ import com.vaadin.flow.server.auth.AnonymousAllowed;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-import org.chancery.console.shell.DateTimeFormats;
-import org.chancery.console.shell.PublicLayout;
-import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.PublicLayout;
 import org.chancery.engine.CityCaseService.Effect;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
@@ -30,7 +30,8 @@ public class CityEffectsView extends AbstractConsoleView {
 
     private static final int MAX_EFFECTS = 100;
 
-    public CityEffectsView(Engine engine, ObjectProvider<DigitalTwin> twins, DateTimeFormats time, ErrorMessages errors) {
+    public CityEffectsView(
+            Engine engine, ObjectProvider<DigitalTwin> twins, DateTimeFormats time, ErrorMessages errors) {
         super("effects.title");
         addClassName("effects");
         Paragraph lead = new Paragraph(t("effects.lead"));
@@ -60,8 +61,9 @@ public class CityEffectsView extends AbstractConsoleView {
     }
 
     private Paragraph summary(List<Effect> effects) {
-        Function<EffectDirection, Long> countOf = direction ->
-                effects.stream().filter(effect -> EffectDirection.of(effect) == direction).count();
+        Function<EffectDirection, Long> countOf = direction -> effects.stream()
+                .filter(effect -> EffectDirection.of(effect) == direction)
+                .count();
         return new Paragraph(t(
                 "effects.count",
                 effects.size(),
@@ -83,7 +85,8 @@ public class CityEffectsView extends AbstractConsoleView {
         closed.addClassName("hint");
         closed.add(receipt);
         Section section = new Section(new Div(place, verdict), new Paragraph(describe(effect, direction)));
-        String forecast = effect.metric().equals(CityVocabulary.TRAVEL_TIME) ? "effects.without.travelTime" : "effects.without";
+        String forecast =
+                effect.metric().equals(CityVocabulary.TRAVEL_TIME) ? "effects.without.travelTime" : "effects.without";
         effect.baseline().ifPresent(without -> section.add(new Paragraph(t(forecast, without))));
         section.add(closed);
         section.addClassNames("effect", "effect-" + direction.name().toLowerCase(Locale.ROOT));

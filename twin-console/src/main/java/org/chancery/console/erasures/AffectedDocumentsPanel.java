@@ -10,10 +10,10 @@ import org.chancery.engine.ErasureService.AffectedDocument;
 /** Previews the documents and comments that an erasure would remove, before it is requested or confirmed. */
 class AffectedDocumentsPanel extends Div {
 
-
     AffectedDocumentsPanel(List<AffectedDocument> documents, ErasureFormatter formatter) {
         addClassName("papers-at-stake");
-        List<AffectedDocument> affected = documents.stream().filter(AffectedDocument::becomesUnreadable).toList();
+        List<AffectedDocument> affected =
+                documents.stream().filter(AffectedDocument::becomesUnreadable).toList();
         add(new Paragraph(getTranslation(
                 documents.isEmpty() ? "erasures.papers.none" : "erasures.papers",
                 affected.size(),

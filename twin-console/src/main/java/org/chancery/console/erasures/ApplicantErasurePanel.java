@@ -18,7 +18,6 @@ import org.chancery.engine.ErasureService.State;
 /** The section of the case page in which applicants request their erasure and see its status. */
 public class ApplicantErasurePanel extends Section {
 
-
     private final transient Engine engine;
     private final transient ErrorMessages errors;
     private final transient ErasureFormatter formatter;

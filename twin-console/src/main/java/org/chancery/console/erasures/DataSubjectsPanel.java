@@ -9,19 +9,18 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
 import java.util.List;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.ErasureService.LegalBasis;
-import org.chancery.engine.ErasureService.Hold;
 import org.chancery.engine.ErasureService.DataSubject;
+import org.chancery.engine.ErasureService.Hold;
+import org.chancery.engine.ErasureService.LegalBasis;
 
 /** Lists a case's data subjects and offers to request the erasure of each, after showing any holds. */
 class DataSubjectsPanel extends Section {
-
 
     private final transient Engine engine;
     private final transient ErrorMessages errors;
@@ -76,7 +75,8 @@ class DataSubjectsPanel extends Section {
                     getTranslation("erasures.request.title"),
                     getTranslation(person.applicant() ? "erasures.request.applicant" : "erasures.request.text"));
             banner.add(formatter.describePerson(person, getLocale()));
-            banner.add(new AffectedDocumentsPanel(engine.erasures().affectedDocuments(actor, caseNumber, person.id()), formatter));
+            banner.add(new AffectedDocumentsPanel(
+                    engine.erasures().affectedDocuments(actor, caseNumber, person.id()), formatter));
             Div form = new Div(banner);
             if (!holds.isEmpty()) {
                 UnorderedList holdList = new UnorderedList();

@@ -6,8 +6,8 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService;
@@ -18,12 +18,12 @@ import org.chancery.engine.HouseholdService;
 /** Shows an erasure's subject and status, and lets the data officer decide on it if permitted. */
 class ErasureDecisionPanel extends Section {
 
-
     private final transient ErrorMessages errors;
     private final transient Progress erasure;
     private final Div feedback = new Div();
 
-    ErasureDecisionPanel(ErasureService erasures, ErrorMessages errors, ErasureFormatter formatter, ErasureService.Erasure erasure) {
+    ErasureDecisionPanel(
+            ErasureService erasures, ErrorMessages errors, ErasureFormatter formatter, ErasureService.Erasure erasure) {
         this(errors, erasure);
         Actor actor = CurrentUser.actor();
         add(new H2(getTranslation("erasures.one", erasure.caseNumber())), feedback);
@@ -34,7 +34,8 @@ class ErasureDecisionPanel extends Section {
         add(formatter.details(erasure, getLocale()));
         if (erasure.state() == State.REQUESTED) {
             add(
-                    new AffectedDocumentsPanel(erasures.affectedDocuments(actor, erasure.caseNumber(), erasure.person()), formatter),
+                    new AffectedDocumentsPanel(
+                            erasures.affectedDocuments(actor, erasure.caseNumber(), erasure.person()), formatter),
                     decisionControls(
                             getTranslation("erasures.final.text"),
                             () -> erasures.confirm(actor, erasure.id()),
@@ -42,7 +43,11 @@ class ErasureDecisionPanel extends Section {
         }
     }
 
-    ErasureDecisionPanel(HouseholdService households, ErrorMessages errors, ErasureFormatter formatter, HouseholdService.Erasure erasure) {
+    ErasureDecisionPanel(
+            HouseholdService households,
+            ErrorMessages errors,
+            ErasureFormatter formatter,
+            HouseholdService.Erasure erasure) {
         this(errors, erasure);
         Actor actor = CurrentUser.actor();
         add(new H2(getTranslation("households.erasure.at", erasure.device())), feedback);

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.chancery.console.security.DisplayNameResolver;
-import org.chancery.console.shell.KeyValueList;
-import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.ErasureService.Progress;
-import org.chancery.engine.ErasureService.Erasure;
-import org.chancery.engine.ErasureService.Hold;
 import org.chancery.engine.ErasureService.AffectedDocument;
 import org.chancery.engine.ErasureService.DataSubject;
+import org.chancery.engine.ErasureService.Erasure;
+import org.chancery.engine.ErasureService.Hold;
+import org.chancery.engine.ErasureService.Progress;
 import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.HouseholdService.Tenancy;
 import org.chancery.engine.NotificationService;
@@ -101,7 +101,8 @@ public final class ErasureFormatter {
 
     String hold(Hold hold, Locale locale) {
         return hold.until()
-                .map(until -> message(locale, "erasure.hold.RETENTION", hold.caseNumber(), time.longDate(until, locale)))
+                .map(until ->
+                        message(locale, "erasure.hold.RETENTION", hold.caseNumber(), time.longDate(until, locale)))
                 .orElseGet(() -> message(locale, "erasure.hold.OPEN_CASE", hold.caseNumber()));
     }
 
@@ -110,7 +111,12 @@ public final class ErasureFormatter {
         String author = texts.find("org." + document.organisation(), locale)
                 .map(office -> message(locale, "person.of", by, office))
                 .orElse(by);
-        return message(locale, "erasures.paper." + document.kind(), document.caseNumber(), author, formatTime(document.at(), locale));
+        return message(
+                locale,
+                "erasures.paper." + document.kind(),
+                document.caseNumber(),
+                author,
+                formatTime(document.at(), locale));
     }
 
     KeyValueList details(Progress erasure, Locale locale) {
@@ -135,8 +141,13 @@ public final class ErasureFormatter {
         erasure.decidedAt()
                 .ifPresent(at -> details.addItem(
                         message(locale, "erasure.decided"),
-                        message(locale, "erasure.by", personName(erasure.decidedBy(), locale), time.dateTime(at, locale))));
-        erasure.erasedAt().ifPresent(at -> details.addItem(message(locale, "erasure.erased"), time.dateTime(at, locale)));
+                        message(
+                                locale,
+                                "erasure.by",
+                                personName(erasure.decidedBy(), locale),
+                                time.dateTime(at, locale))));
+        erasure.erasedAt()
+                .ifPresent(at -> details.addItem(message(locale, "erasure.erased"), time.dateTime(at, locale)));
         if (erasure.state() == State.ERASED) {
             details.addItem(message(locale, "erasure.purged"), String.join(", ", erasure.purged()));
             details.addItem(message(locale, "erasure.certificate"), certificateLink(erasure, locale));

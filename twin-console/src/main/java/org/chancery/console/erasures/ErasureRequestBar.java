@@ -6,17 +6,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.HtmlSelect;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService.LegalBasis;
 
 /** Lets an officer choose a reason and request an erasure, then opens the request. */
 class ErasureRequestBar extends Div {
 
-
     /** @param request creates the request and returns its id */
-    ErasureRequestBar(List<LegalBasis> reasons, String label, ErrorMessages errors, Function<LegalBasis, String> request) {
+    ErasureRequestBar(
+            List<LegalBasis> reasons, String label, ErrorMessages errors, Function<LegalBasis, String> request) {
         Map<String, String> options = new LinkedHashMap<>();
         reasons.forEach(reason -> options.put(reason.name(), getTranslation("erasure.ground." + reason)));
         HtmlSelect reason = new HtmlSelect(options);

@@ -22,11 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.DataTable;
-import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
@@ -45,7 +45,6 @@ import org.springframework.beans.factory.ObjectProvider;
 @Route("erasures")
 @RolesAllowed("DATA_OFFICER")
 public class ErasuresView extends AbstractConsoleView implements BeforeEnterObserver {
-
 
     private static final Comparator<Progress> WAITING_THEN_NEWEST = Comparator.comparing(
                     (Progress erasure) -> erasure.state() != State.REQUESTED)
@@ -172,14 +171,16 @@ public class ErasuresView extends AbstractConsoleView implements BeforeEnterObse
     }
 
     private void showDecision(Progress erasure) {
-        boolean same =
-                detail.getChildren().anyMatch(shown -> shown instanceof ErasureDecisionPanel panel && panel.isUpToDate(erasure));
+        boolean same = detail.getChildren()
+                .anyMatch(shown -> shown instanceof ErasureDecisionPanel panel && panel.isUpToDate(erasure));
         if (!same) {
             detail.removeAll();
             detail.add(
                     switch (erasure) {
-                        case ErasureService.Erasure one -> new ErasureDecisionPanel(engine.erasures(), errors, formatter, one);
-                        case HouseholdService.Erasure one -> new ErasureDecisionPanel(households(), errors, formatter, one);
+                        case ErasureService.Erasure one ->
+                            new ErasureDecisionPanel(engine.erasures(), errors, formatter, one);
+                        case HouseholdService.Erasure one ->
+                            new ErasureDecisionPanel(households(), errors, formatter, one);
                     });
         }
     }

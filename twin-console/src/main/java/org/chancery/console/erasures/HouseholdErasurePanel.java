@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService.Access;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.HouseholdService;
 import org.chancery.engine.HouseholdService.Tenancy;
@@ -25,7 +25,6 @@ import org.chancery.twin.DigitalTwin;
 
 /** Lists a device's households and offers to request the erasure of each. Readings are never shown. */
 class HouseholdErasurePanel extends Section {
-
 
     private static final List<LegalBasis> REASONS = Stream.of(LegalBasis.values())
             .filter(reason -> reason != LegalBasis.RETENTION_ENDED)
@@ -38,7 +37,12 @@ class HouseholdErasurePanel extends Section {
     private final Div request = new Div();
 
     HouseholdErasurePanel(
-            CityServices services, DigitalTwin twin, DateTimeFormats time, ErrorMessages errors, ErasureFormatter formatter, String device) {
+            CityServices services,
+            DigitalTwin twin,
+            DateTimeFormats time,
+            ErrorMessages errors,
+            ErasureFormatter formatter,
+            String device) {
         this.households = services.households();
         this.errors = errors;
         this.formatter = formatter;
@@ -48,11 +52,13 @@ class HouseholdErasurePanel extends Section {
         if (households.tenancies(CurrentUser.actor(), device).isEmpty()) {
             add(new Paragraph(getTranslation("households.unknown")));
         } else if (twin.publicName(device, getTranslation("devices.language")).isPresent()) {
-            add(new Paragraph(getTranslation("households.no-dwelling"))); // an erasure certificate for a public device would be misleading
+            add(new Paragraph(getTranslation(
+                    "households.no-dwelling"))); // an erasure certificate for a public device would be misleading
         } else {
             request.getElement().setAttribute("tabindex", "-1");
             add(
-                    new TenancyList(households, CurrentUser.actor(), device, time, errors, Optional.of(this::actionCell)),
+                    new TenancyList(
+                            households, CurrentUser.actor(), device, time, errors, Optional.of(this::actionCell)),
                     request);
             addCaseCopies(services.cityCases().accesses(CurrentUser.actor(), device, CaseService.MAX_RESULTS), time);
         }

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ConfirmationBanner;
-import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException;
@@ -23,7 +23,6 @@ import org.chancery.engine.HouseholdService.Tenancy;
 
 /** Lists a device's households and lets authorised users record a new one. */
 public class TenancyList extends Div {
-
 
     private final transient HouseholdService households;
     private final transient Actor actor;
@@ -91,7 +90,8 @@ public class TenancyList extends Div {
 
     /** @param unbounded whether the period is unbounded at this end; a time lost in a restore is merely unknown */
     private Span timeCell(Optional<Instant> at, boolean unbounded, String key) {
-        return new Span(at.map(known -> time.dateTime(known, getLocale())).orElse(unbounded ? getTranslation(key) : "–"));
+        return new Span(
+                at.map(known -> time.dateTime(known, getLocale())).orElse(unbounded ? getTranslation(key) : "–"));
     }
 
     private void confirmMoveIn() {
@@ -115,7 +115,8 @@ public class TenancyList extends Div {
         moveIn.setVisible(true);
         try {
             households.moveIn(actor, device, currentTenancy);
-            feedback.add(new MessageBanner(MessageBanner.Kind.DONE, getTranslation("households.move.done", currentTenancy + 1), ""));
+            feedback.add(new MessageBanner(
+                    MessageBanner.Kind.DONE, getTranslation("households.move.done", currentTenancy + 1), ""));
         } catch (EngineException error) {
             feedback.add(errors.banner(error, getLocale()));
         }

@@ -9,9 +9,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.chancery.engine.CaseHistory;
-import org.chancery.engine.CaseHistory.Kind;
-import org.chancery.engine.CaseHistory.DecisionEvaluation;
 import org.chancery.engine.CaseHistory.ActivityRun;
+import org.chancery.engine.CaseHistory.DecisionEvaluation;
+import org.chancery.engine.CaseHistory.Kind;
 
 /**
  * Converts cases to OCEL 2.0 objects and events, as records that mirror its JSON format. The formats list types,
@@ -93,7 +93,12 @@ final class OcelLog implements AutoCloseable {
         int number = 0;
         for (CaseHistory.Event event : history.events()) {
             String id = history.shard() + ":" + event.entry() + ":" + history.pseudonym() + ":" + number++;
-            addEvent(id, event, history.activityRuns().get(event.activityRun()), lifecycle.nextTransition(event), related.get(event.activityRun()));
+            addEvent(
+                    id,
+                    event,
+                    history.activityRuns().get(event.activityRun()),
+                    lifecycle.nextTransition(event),
+                    related.get(event.activityRun()));
         }
     }
 
@@ -115,7 +120,8 @@ final class OcelLog implements AutoCloseable {
     }
 
     /** OCEL has no lifecycle, so each transition other than completion becomes a separate activity. */
-    private void addEvent(String id, CaseHistory.Event event, ActivityRun instance, String transition, List<Relationship> links) {
+    private void addEvent(
+            String id, CaseHistory.Event event, ActivityRun instance, String transition, List<Relationship> links) {
         String activity = StreamingXmlWriter.sanitize(log.activityName(instance.step()))
                 + (transition.equals(XesLifecycleMapper.COMPLETE) ? "" : " (" + transition + ")");
         activities.add(activity);
@@ -147,7 +153,9 @@ final class OcelLog implements AutoCloseable {
     private static Type type(String name, String... attributes) {
         return new Type(
                 name,
-                Stream.of(attributes).map(one -> new AttributeDefinition(one, "string")).toList());
+                Stream.of(attributes)
+                        .map(one -> new AttributeDefinition(one, "string"))
+                        .toList());
     }
 
     @Override

@@ -13,14 +13,18 @@ record OcelXmlWriter(StreamingXmlWriter xml) {
     void write(OcelLog ocel) {
         xml.document(() -> xml.parentElement("log", () -> {
             writeAll("object-types", OcelLog.OBJECT_TYPES, type -> writeType("object-type", type));
-            writeAll("event-types", ocel.eventTypes(), type -> writeType("event-type", new OcelLog.Type(type.name(), List.of())));
+            writeAll(
+                    "event-types",
+                    ocel.eventTypes(),
+                    type -> writeType("event-type", new OcelLog.Type(type.name(), List.of())));
             xml.parentElement("objects", () -> ocel.objects.forEach(this::writeObject));
             xml.parentElement("events", () -> ocel.events.forEach(this::writeEvent));
         }));
     }
 
     private void writeType(String element, OcelLog.Type type) {
-        Consumer<OcelLog.AttributeDefinition> declared = one -> xml.emptyElement("attribute", "name", one.name(), "type", one.type());
+        Consumer<OcelLog.AttributeDefinition> declared =
+                one -> xml.emptyElement("attribute", "name", one.name(), "type", one.type());
         xml.parentElement(element, () -> writeAll("attributes", type.attributes(), declared), "name", type.name());
     }
 

@@ -3,8 +3,8 @@ package org.chancery.console.eventlog;
 import java.util.HashMap;
 import java.util.Map;
 import org.chancery.engine.CaseHistory;
-import org.chancery.engine.CaseHistory.EventType;
 import org.chancery.engine.CaseHistory.Event;
+import org.chancery.engine.CaseHistory.EventType;
 import org.chancery.engine.CaseHistory.Kind;
 
 /**

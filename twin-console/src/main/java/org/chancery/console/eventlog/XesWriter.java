@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.chancery.engine.CaseHistory;
-import org.chancery.engine.CaseHistory.Event;
 import org.chancery.engine.CaseHistory.ActivityRun;
+import org.chancery.engine.CaseHistory.Event;
 
 /** Writes XES (IEEE 1849-2016) with one trace per case. Like the standard's schema, it uses no namespace. */
 record XesWriter(EventLogExport log, StreamingXmlWriter xml) {
@@ -60,7 +60,10 @@ record XesWriter(EventLogExport log, StreamingXmlWriter xml) {
         writeAttribute("string", "outcome", history.outcome());
         XesLifecycleMapper lifecycle = new XesLifecycleMapper(history);
         for (Event event : history.events()) {
-            xml.parentElement("event", () -> writeEvent(event, history.activityRuns().get(event.activityRun()), lifecycle.nextTransition(event)));
+            xml.parentElement(
+                    "event",
+                    () -> writeEvent(
+                            event, history.activityRuns().get(event.activityRun()), lifecycle.nextTransition(event)));
         }
     }
 
@@ -72,7 +75,8 @@ record XesWriter(EventLogExport log, StreamingXmlWriter xml) {
         writeAttribute("date", TIME, event.at());
         writeAttribute("int", "ledger_index", event.entry());
         if (!instance.step().departments().isEmpty()) {
-            writeAttribute("string", "org:group", String.join(",", instance.step().departments()));
+            writeAttribute(
+                    "string", "org:group", String.join(",", instance.step().departments()));
         }
         if (!instance.decisions().isEmpty() && transition.equals(XesLifecycleMapper.COMPLETE)) {
             writeAttribute(

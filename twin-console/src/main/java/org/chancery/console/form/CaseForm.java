@@ -96,7 +96,8 @@ public class CaseForm extends Component {
 
     public void onSubmit(Consumer<Submission> listener) {
         getElement()
-                .addEventListener("form-submit", event -> listener.accept(parseSubmission(event, JSON.readTree(currentSchema))))
+                .addEventListener(
+                        "form-submit", event -> listener.accept(parseSubmission(event, JSON.readTree(currentSchema))))
                 .addEventData("event.detail.data")
                 .addEventData("event.detail.problems")
                 .addEventData("event.detail.attempt");
@@ -105,8 +106,8 @@ public class CaseForm extends Component {
     /** Shows problems beside their fields. */
     public void showProblems(List<Problem> problems) {
         ObjectNode byField = JSON.createObjectNode();
-        problems.forEach(
-                problem -> byField.withArray("/" + escapePointer(problem.field())).add(problem.text()));
+        problems.forEach(problem ->
+                byField.withArray("/" + escapePointer(problem.field())).add(problem.text()));
         getElement().callJsFunction("mark", byField.toString());
     }
 

@@ -11,14 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.LedgerException;
 
 /** A form with a submit button and an error summary that links to the fields. Input is preserved on any outcome. */
 public class FormPanel extends Div {
-
 
     private final Div feedback = new Div();
     private final CaseForm form = new CaseForm();
@@ -55,7 +54,8 @@ public class FormPanel extends Div {
 
     /** Delays the field's blur until after the click, since its error line could otherwise move the button. */
     private void deferBlurUntilClick() {
-        submitButton.getElement()
+        submitButton
+                .getElement()
                 .executeJs("this.onmousedown = (down) => down.preventDefault(); this.onclick = () => this.focus()");
     }
 
@@ -86,7 +86,8 @@ public class FormPanel extends Div {
         } catch (LedgerException.UnknownOutcome unknown) {
             showError(new EngineException.UnknownOutcome(unknown.recordId(), unknown));
         } catch (LedgerException.NoQuorum unreachable) {
-            showError(new EngineException.NoQuorum(unreachable)); // from the subject key store, which has no commit gate
+            showError(
+                    new EngineException.NoQuorum(unreachable)); // from the subject key store, which has no commit gate
         } finally {
             submitButton.setEnabled(true);
         }

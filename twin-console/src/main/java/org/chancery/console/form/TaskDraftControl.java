@@ -13,9 +13,9 @@ import java.util.Set;
 import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.DocumentService.Draft;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.UserTaskService;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,7 +26,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("chancery-draft")
 public class TaskDraftControl extends Component implements HasComponents {
-
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -39,7 +38,8 @@ public class TaskDraftControl extends Component implements HasComponents {
     private final transient UserTaskService.Detail detail;
     private final transient Optional<Draft> savedDraft;
 
-    public TaskDraftControl(DocumentService documents, ErrorMessages errors, DateTimeFormats time, UserTaskService.Detail detail) {
+    public TaskDraftControl(
+            DocumentService documents, ErrorMessages errors, DateTimeFormats time, UserTaskService.Detail detail) {
         this.documents = documents;
         this.errors = errors;
         this.time = time;
@@ -53,7 +53,9 @@ public class TaskDraftControl extends Component implements HasComponents {
         getElement()
                 .setAttribute(
                         "data-found",
-                        savedDraft.map(draft -> message("draft.restored", draft)).orElse(""))
+                        savedDraft
+                                .map(draft -> message("draft.restored", draft))
+                                .orElse(""))
                 .setAttribute("data-unsaved", getTranslation("draft.unsaved"))
                 .setAttribute("data-saving", getTranslation("draft.saving"))
                 .setAttribute("data-failed", getTranslation("draft.failed", getTranslation("draft.no-answer")))
@@ -74,8 +76,10 @@ public class TaskDraftControl extends Component implements HasComponents {
     private void save(String entered) {
         String task = detail.task().id();
         try {
-            documents.saveDraft(CurrentUser.actor(), task, changedValues(JSON.readValue(entered, new TypeReference<>() {})));
-            String message = documents.findDraft(CurrentUser.actor(), task)
+            documents.saveDraft(
+                    CurrentUser.actor(), task, changedValues(JSON.readValue(entered, new TypeReference<>() {})));
+            String message = documents
+                    .findDraft(CurrentUser.actor(), task)
                     .map(draft -> message("draft.saved", draft))
                     .orElseGet(() -> getTranslation("draft.empty"));
             getElement().callJsFunction("answered", true, message);

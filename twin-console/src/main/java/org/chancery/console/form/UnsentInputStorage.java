@@ -41,7 +41,8 @@ public final class UnsentInputStorage {
 
     /** Anonymous users get a prefix that matches no account. */
     private static String userPrefix() {
-        return KEY_PREFIX + CurrentUser.find().map(person -> person.account().personId()).orElse("-") + "/";
+        return KEY_PREFIX
+                + CurrentUser.find().map(person -> person.account().personId()).orElse("-") + "/";
     }
 
     private static String digest(String schema) {

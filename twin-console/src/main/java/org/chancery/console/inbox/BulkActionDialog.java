@@ -23,8 +23,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.LabelledField;
 import org.chancery.engine.Actor;
 import org.chancery.engine.BulkTaskOperation;
 import org.chancery.engine.BulkTaskOperation.Action;
@@ -38,7 +38,6 @@ import org.chancery.engine.UserTaskService;
  */
 @Tag("dialog")
 class BulkActionDialog extends HtmlContainer {
-
 
     /** Maximum number of rejected tasks listed per reason. */
     private static final int MAX_LISTED_PER_REASON = 200;
@@ -60,7 +59,8 @@ class BulkActionDialog extends HtmlContainer {
     private transient volatile BulkTaskOperation pendingDryRun;
 
     /** @param onClose receives whether the action was started */
-    BulkActionDialog(InboxService inboxService, InboxFormatter formatter, ErrorMessages errors, Consumer<Boolean> onClose) {
+    BulkActionDialog(
+            InboxService inboxService, InboxFormatter formatter, ErrorMessages errors, Consumer<Boolean> onClose) {
         this.inboxService = inboxService;
         this.formatter = formatter;
         this.errors = errors;
@@ -83,7 +83,8 @@ class BulkActionDialog extends HtmlContainer {
         title.setText(formatter.t("inbox.bulk.title." + action));
         Consumer<String> dryRun = to -> {
             TaskSelection selection = location.selection();
-            BulkTaskOperation.Request request = new BulkTaskOperation.Request(action, to, location.filter(), selection.all(), selection.tasks());
+            BulkTaskOperation.Request request =
+                    new BulkTaskOperation.Request(action, to, location.filter(), selection.all(), selection.tasks());
             startDryRun(BulkTaskOperation.of(inboxService, actor, request), describeRequest(request, choices));
         };
         if (action != Action.REASSIGN) {
@@ -91,13 +92,18 @@ class BulkActionDialog extends HtmlContainer {
             return;
         }
         LabelledField to = LabelledField.select(
-                "bulk-to", formatter.t("inbox.bulk.to"), formatter.t("inbox.bulk.to.none"), colleagues, formatter::person);
+                "bulk-to",
+                formatter.t("inbox.bulk.to"),
+                formatter.t("inbox.bulk.to.none"),
+                colleagues,
+                formatter::person);
         Runnable onChange = () -> {
             if (colleagues.contains(to.value())) {
                 dryRun.accept(to.value());
             } else {
                 pendingDryRun = null;
-                show(new Paragraph(formatter.t(colleagues.isEmpty() ? "inbox.bulk.to.unavailable" : "inbox.bulk.to.hint")));
+                show(new Paragraph(
+                        formatter.t(colleagues.isEmpty() ? "inbox.bulk.to.unavailable" : "inbox.bulk.to.hint")));
                 buttons.add(closeButton("inbox.bulk.cancel"));
             }
         };
@@ -124,11 +130,13 @@ class BulkActionDialog extends HtmlContainer {
         show(request);
         Consumer<Integer> progress = addProgressBar("inbox.bulk.dry.progress", bulk.unvalidated());
         buttons.add(closeButton("inbox.bulk.cancel"));
-        runInBackground(() -> runSteps(bulk::validateNext, () -> bulk.unvalidated() > 0 && pendingDryRun == bulk, progress), failure -> {
-            if (pendingDryRun == bulk) {
-                showDryRunResult(bulk, request, failure);
-            }
-        });
+        runInBackground(
+                () -> runSteps(bulk::validateNext, () -> bulk.unvalidated() > 0 && pendingDryRun == bulk, progress),
+                failure -> {
+                    if (pendingDryRun == bulk) {
+                        showDryRunResult(bulk, request, failure);
+                    }
+                });
     }
 
     private void showDryRunResult(BulkTaskOperation bulk, Paragraph request, Optional<EngineException> failure) {
@@ -145,7 +153,8 @@ class BulkActionDialog extends HtmlContainer {
                 bulk.rejected().size());
         body.add(request, strong(summary), rejectionList(bulk), new Paragraph(formatter.t("inbox.bulk.dry.note")));
         if (bulk.remaining() > 0) {
-            buttons.addComponentAsFirst(primaryButton(formatter.t("inbox.bulk.go", bulk.remaining()), () -> run(bulk, true)));
+            buttons.addComponentAsFirst(
+                    primaryButton(formatter.t("inbox.bulk.go", bulk.remaining()), () -> run(bulk, true)));
         }
     }
 
@@ -158,7 +167,9 @@ class BulkActionDialog extends HtmlContainer {
         NativeButton stop = button("bulk-stop", formatter.t("inbox.bulk.stop"), () -> stopped.set(true));
         buttons.add(stop);
         stop.focus();
-        runInBackground(() -> runSteps(bulk::executeNext, () -> bulk.remaining() > 0, progress), failure -> showResult(bulk, failure, undoable));
+        runInBackground(
+                () -> runSteps(bulk::executeNext, () -> bulk.remaining() > 0, progress),
+                failure -> showResult(bulk, failure, undoable));
     }
 
     /** Adds a progress bar and returns a callback that updates it from any thread. */
@@ -166,7 +177,8 @@ class BulkActionDialog extends HtmlContainer {
         Element bar = new Element("progress").setAttribute("max", String.valueOf(total));
         bar.setAttribute("value", "0").setAttribute("aria-label", formatter.t("inbox.bulk.progress.label"));
         Paragraph label = new Paragraph(formatter.t(text, 0, total));
-        label.getElement().setAttribute("aria-hidden", "true"); // the bar is accessible; avoid four announcements a second
+        label.getElement()
+                .setAttribute("aria-hidden", "true"); // the bar is accessible; avoid four announcements a second
         body.add(label);
         body.getElement().appendChild(bar);
         return UI.getCurrent()
@@ -179,7 +191,8 @@ class BulkActionDialog extends HtmlContainer {
     }
 
     /** Runs the work on a new thread, which has exclusive use of the operation. It stops when the dialog closes. */
-    private static void runInBackground(Supplier<Optional<EngineException>> work, Consumer<Optional<EngineException>> onEnd) {
+    private static void runInBackground(
+            Supplier<Optional<EngineException>> work, Consumer<Optional<EngineException>> onEnd) {
         Consumer<Optional<EngineException>> update = UI.getCurrent().accessLater(onEnd::accept, () -> {});
         Thread.ofPlatform().daemon().name("bulk").start(() -> update.accept(work.get()));
     }
@@ -203,8 +216,8 @@ class BulkActionDialog extends HtmlContainer {
     }
 
     private void showResult(BulkTaskOperation bulk, Optional<EngineException> failure, boolean undoable) {
-        Paragraph sum =
-                strong(formatter.t("inbox.bulk.result", bulk.done(), bulk.rejected().size(), bulk.unchanged()));
+        Paragraph sum = strong(
+                formatter.t("inbox.bulk.result", bulk.done(), bulk.rejected().size(), bulk.unchanged()));
         sum.setId("bulk-result");
         show(sum, rejectionList(bulk));
         failure.ifPresent(error -> body.add(errors.banner(error, formatter.locale())));

@@ -6,16 +6,15 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.RouterLink;
 import java.util.List;
-import org.chancery.console.security.CurrentUser;
-import org.chancery.console.cases.CaseView;
 import org.chancery.console.cases.CaseStatusTag;
+import org.chancery.console.cases.CaseView;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.DataTable;
 import org.chancery.engine.CaseService.Summary;
 import org.chancery.engine.InboxService;
 
 /** Lists the matching cases below the task search results, including ended cases and those at other departments. */
 final class CaseSearchResults extends Section {
-
 
     private final transient InboxService inboxService;
     private final transient InboxFormatter formatter;

@@ -12,17 +12,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.console.shell.LabelledField;
-import org.chancery.engine.InboxService.FilterOptions;
 import org.chancery.engine.InboxService.Column;
 import org.chancery.engine.InboxService.Condition;
 import org.chancery.engine.InboxService.Condition.Operator;
 import org.chancery.engine.InboxService.Filter;
+import org.chancery.engine.InboxService.FilterOptions;
 import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.InboxService.Step;
 
 /** Filters the list by service, step and case data, and sorts it. Changes take effect only when applied. */
 class InboxFilterForm extends Div {
-
 
     private record ConditionField(String column, Operator test, LabelledField field) {}
 
@@ -30,13 +29,21 @@ class InboxFilterForm extends Div {
     private final transient List<ConditionField> conditionFields = new ArrayList<>();
     private final Div fields = new Div();
 
-    InboxFilterForm(InboxLocation location, FilterOptions choices, InboxFormatter formatter, Consumer<InboxLocation> navigate) {
+    InboxFilterForm(
+            InboxLocation location, FilterOptions choices, InboxFormatter formatter, Consumer<InboxLocation> navigate) {
         this.formatter = formatter;
         Filter filter = location.filter();
         List<Step> steps = choices.steps();
         LabelledField service = addSelect(
-                "service", formatter.t("inbox.form.service"), filter.service(), toOptions(steps, Step::service, formatter::service));
-        LabelledField step = addSelect("step", formatter.t("inbox.form.step"), filter.step(), toOptions(steps, Step::element, formatter::name));
+                "service",
+                formatter.t("inbox.form.service"),
+                filter.service(),
+                toOptions(steps, Step::service, formatter::service));
+        LabelledField step = addSelect(
+                "step",
+                formatter.t("inbox.form.step"),
+                filter.step(),
+                toOptions(steps, Step::element, formatter::name));
         Map<String, Column> columns = new LinkedHashMap<>();
         choices.columns().stream()
                 .filter(column -> filter.service().isEmpty() || column.service().equals(filter.service()))
@@ -49,18 +56,21 @@ class InboxFilterForm extends Div {
         NativeButton apply = new NativeButton(
                 formatter.t("inbox.form.apply"),
                 click -> navigate.accept(location.withFilter(
-                        filter.withService(service.value(), step.value(), conditions()), InboxLocation.parseSort(sort.value()))));
+                        filter.withService(service.value(), step.value(), conditions()),
+                        InboxLocation.parseSort(sort.value()))));
         apply.setId("filter-apply");
         apply.addClassName("action");
         fields.addClassName("inbox-fields");
         Div buttons = new Div(
-                apply, location.withFilter(Filter.of(filter.whose()), Sort.URGENCY).link(formatter.t("inbox.filter.clear")));
+                apply,
+                location.withFilter(Filter.of(filter.whose()), Sort.URGENCY).link(formatter.t("inbox.filter.clear")));
         buttons.addClassName("inbox-buttons");
         add(fields, buttons);
     }
 
     private void addConditionFields(Column column, Filter filter) {
-        for (Operator test : column.options().isEmpty() ? List.of(Operator.AT_LEAST, Operator.AT_MOST) : List.of(Operator.IS)) {
+        for (Operator test :
+                column.options().isEmpty() ? List.of(Operator.AT_LEAST, Operator.AT_MOST) : List.of(Operator.IS)) {
             String id = test + "-" + column.key();
             String value = filter.conditions().stream()
                     .filter(one -> one.column().equals(column.key()) && one.test() == test)
@@ -95,11 +105,14 @@ class InboxFilterForm extends Div {
         Map<String, String> sorts = new LinkedHashMap<>();
         BiConsumer<Sort, String> addBothDirections = (sort, name) -> {
             sorts.put(InboxLocation.formatSort(sort), formatter.t("inbox.sort.up", name));
-            sorts.put(InboxLocation.formatSort(new Sort(sort.by(), sort.column(), true)), formatter.t("inbox.sort.down", name));
+            sorts.put(
+                    InboxLocation.formatSort(new Sort(sort.by(), sort.column(), true)),
+                    formatter.t("inbox.sort.down", name));
         };
         Stream.of(Sort.By.CREATED, Sort.By.TITLE, Sort.By.NUMBER)
                 .forEach(by -> addBothDirections.accept(new Sort(by, "", false), formatter.t("inbox.sort." + by)));
-        columns.forEach(column -> addBothDirections.accept(new Sort(Sort.By.COLUMN, column.key(), false), formatter.name(column)));
+        columns.forEach(column ->
+                addBothDirections.accept(new Sort(Sort.By.COLUMN, column.key(), false), formatter.name(column)));
         String selected = current.equals(Sort.URGENCY) ? "" : InboxLocation.formatSort(current);
         return addSelect("sort", formatter.t("inbox.form.sort"), formatter.t("inbox.sort.URGENCY"), selected, sorts);
     }
@@ -108,11 +121,13 @@ class InboxFilterForm extends Div {
         return addSelect(id, label, formatter.t("inbox.form.any"), selected, options);
     }
 
-    private LabelledField addSelect(String id, String label, String none, String selected, Map<String, String> options) {
+    private LabelledField addSelect(
+            String id, String label, String none, String selected, Map<String, String> options) {
         if (!selected.isEmpty()) {
             options.putIfAbsent(selected, selected); // no task currently has this value
         }
-        LabelledField field = LabelledField.select("filter-" + id, label, none, List.copyOf(options.keySet()), options::get);
+        LabelledField field =
+                LabelledField.select("filter-" + id, label, none, List.copyOf(options.keySet()), options::get);
         field.setValue(selected);
         fields.add(field);
         return field;

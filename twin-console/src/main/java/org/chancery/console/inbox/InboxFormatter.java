@@ -6,24 +6,30 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.cases.FieldValueFormatter;
-import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.InboxService.FilterOptions;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.InboxService.Column;
 import org.chancery.engine.InboxService.Condition;
 import org.chancery.engine.InboxService.Filter;
-import org.chancery.engine.InboxService.NextResult;
+import org.chancery.engine.InboxService.FilterOptions;
 import org.chancery.engine.InboxService.Jurisdiction;
+import org.chancery.engine.InboxService.NextResult;
 import org.chancery.engine.InboxService.Row;
 import org.chancery.engine.InboxService.Step;
 import org.chancery.engine.InboxService.Urgency;
 import org.chancery.engine.UserTaskService;
 
 /** Formats inbox filters, columns and urgency in the user's language. */
-record InboxFormatter(MessageBundles texts, ModelTextCache models, DateTimeFormats time, DisplayNameResolver people, Clock clock, Locale locale) {
+record InboxFormatter(
+        MessageBundles texts,
+        ModelTextCache models,
+        DateTimeFormats time,
+        DisplayNameResolver people,
+        Clock clock,
+        Locale locale) {
 
     String t(String key, Object... parameters) {
         return texts.getTranslation(key, locale, parameters);
@@ -133,7 +139,8 @@ record InboxFormatter(MessageBundles texts, ModelTextCache models, DateTimeForma
         return parts;
     }
 
-    private static <T> String findName(List<T> known, Function<T, String> key, String wanted, Function<T, String> name) {
+    private static <T> String findName(
+            List<T> known, Function<T, String> key, String wanted, Function<T, String> name) {
         return known.stream()
                 .filter(one -> key.apply(one).equals(wanted))
                 .findFirst()

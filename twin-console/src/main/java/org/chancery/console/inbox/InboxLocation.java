@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.InboxService.Condition;
 import org.chancery.engine.InboxService.Filter;
+import org.chancery.engine.InboxService.Scope;
 import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.InboxService.Urgency;
-import org.chancery.engine.InboxService.Scope;
 
 /**
  * The state of the inbox, as encoded in its URL. A colleague who opens the link sees the same list, limited to the
@@ -28,7 +28,8 @@ import org.chancery.engine.InboxService.Scope;
  */
 record InboxLocation(Filter filter, Sort sort, int page, TaskSelection selection, String task) {
 
-    static final InboxLocation DEFAULT = new InboxLocation(Filter.of(Scope.TO_DO), Sort.URGENCY, 1, TaskSelection.NONE, "");
+    static final InboxLocation DEFAULT =
+            new InboxLocation(Filter.of(Scope.TO_DO), Sort.URGENCY, 1, TaskSelection.NONE, "");
 
     /** More ids would make the URL too long for servers; the view still retains them. */
     private static final int MAX_IDS = 100;

@@ -10,15 +10,14 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.chancery.console.security.CurrentUser;
 import org.chancery.engine.InboxService;
-import org.chancery.engine.InboxService.FilterOptions;
 import org.chancery.engine.InboxService.Filter;
+import org.chancery.engine.InboxService.FilterOptions;
 import org.chancery.engine.InboxService.SavedFilter;
-import org.chancery.engine.InboxService.Urgency;
 import org.chancery.engine.InboxService.Scope;
+import org.chancery.engine.InboxService.Urgency;
 
 /** Links to the default lists, jurisdictions and saved filters, each with its task count. */
 class InboxQuickFilters extends Div {
-
 
     private record FilterCounter(Filter filter, Span count) {}
 
@@ -39,8 +38,8 @@ class InboxQuickFilters extends Div {
         counters.clear();
         Filter filter = location.filter();
         Nav lists = addNav("inbox.filters", "lists");
-        BiConsumer<String, Filter> list = (name, other) ->
-                lists.add(chip("list-" + name, formatter.t("inbox.list." + name), location.withFilter(other), location));
+        BiConsumer<String, Filter> list = (name, other) -> lists.add(
+                chip("list-" + name, formatter.t("inbox.list." + name), location.withFilter(other), location));
         list.accept("TO_DO", filter.withScope(Scope.TO_DO, Optional.empty()));
         list.accept("MINE", filter.withScope(Scope.MINE, Optional.empty()));
         list.accept("MINE_OVERDUE", filter.withScope(Scope.MINE, Optional.of(Urgency.OVERDUE)));
@@ -50,7 +49,11 @@ class InboxQuickFilters extends Div {
         list.accept("AT_RISK", filter.withScope(Scope.GROUPS, Optional.of(Urgency.AT_RISK)));
         if (choices.jurisdictions().size() > 1 || !filter.jurisdiction().isEmpty()) {
             Nav jurisdictions = addNav("inbox.places", "places");
-            jurisdictions.add(chip("place-all", formatter.t("inbox.places.all"), location.withFilter(filter.withJurisdiction("")), location));
+            jurisdictions.add(chip(
+                    "place-all",
+                    formatter.t("inbox.places.all"),
+                    location.withFilter(filter.withJurisdiction("")),
+                    location));
             choices.jurisdictions()
                     .forEach(jurisdiction -> jurisdictions.add(chip(
                             "place-" + jurisdiction.code(),
@@ -60,8 +63,8 @@ class InboxQuickFilters extends Div {
         }
         if (!saved.isEmpty()) {
             Nav savedLinks = addNav("inbox.saved", "saved");
-            saved.forEach(one ->
-                    savedLinks.add(chip("saved-" + one.id(), name(one), location.withFilter(one.filter(), one.sort()), location)));
+            saved.forEach(one -> savedLinks.add(
+                    chip("saved-" + one.id(), name(one), location.withFilter(one.filter(), one.sort()), location)));
         }
         refresh();
     }
@@ -72,7 +75,8 @@ class InboxQuickFilters extends Div {
 
     void refresh() {
         List<Integer> counts = inboxService.counts(
-                CurrentUser.actor(), counters.stream().map(FilterCounter::filter).toList());
+                CurrentUser.actor(),
+                counters.stream().map(FilterCounter::filter).toList());
         for (int at = 0; at < counts.size(); at++) {
             counters.get(at).count().setText(formatter.t("inbox.number", counts.get(at)));
         }

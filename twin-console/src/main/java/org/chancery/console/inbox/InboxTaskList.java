@@ -36,7 +36,6 @@ class InboxTaskList extends Div {
 
     static final int PAGE_SIZE = 25;
 
-
     /** Callbacks to the enclosing view. */
     interface Listener {
         void onSelectionChange(TaskSelection selection);
@@ -63,13 +62,19 @@ class InboxTaskList extends Div {
     private transient TaskIdSet listed = TaskIdSet.EMPTY;
     private transient TaskIdSet matching = TaskIdSet.EMPTY;
 
-    InboxTaskList(InboxService inboxService, InboxFormatter formatter, TaskPanelFactory panels, boolean staff, Listener listener) {
+    InboxTaskList(
+            InboxService inboxService,
+            InboxFormatter formatter,
+            TaskPanelFactory panels,
+            boolean staff,
+            Listener listener) {
         this.inboxService = inboxService;
         this.formatter = formatter;
         this.panels = panels;
         this.staff = staff;
         this.listener = listener;
-        selectAll = new HtmlCheckbox("pick-all", "", on -> listener.onSelectionChange(on ? TaskSelection.ALL : TaskSelection.NONE));
+        selectAll = new HtmlCheckbox(
+                "pick-all", "", on -> listener.onSelectionChange(on ? TaskSelection.ALL : TaskSelection.NONE));
         reloadButton.setId("inbox-news");
         reloadButton.addClassName("link");
         reloadButton.addClickListener(click -> listener.onReload());
@@ -79,7 +84,8 @@ class InboxTaskList extends Div {
         bar.addClassName("bulk-bar");
         bar.add(selectAll);
         for (BulkTaskOperation.Action action : BulkTaskOperation.Action.values()) {
-            NativeButton button = new NativeButton(formatter.t("inbox.bulk." + action), click -> listener.onBulkAction(action));
+            NativeButton button =
+                    new NativeButton(formatter.t("inbox.bulk." + action), click -> listener.onBulkAction(action));
             button.setId("bulk-" + action.name().toLowerCase(Locale.ROOT));
             button.addClassName("action");
             bulkButtons.add(button);
@@ -110,9 +116,10 @@ class InboxTaskList extends Div {
     }
 
     private InboxTaskRow createRow(Row row, List<Column> columns) {
-        Consumer<Boolean> onSelect =
-                on -> listener.onSelectionChange(location.selection().with(row.task().id(), on));
-        return new InboxTaskRow(row, columns, formatter, panels, Optional.of(onSelect).filter(allowed -> staff));
+        Consumer<Boolean> onSelect = on ->
+                listener.onSelectionChange(location.selection().with(row.task().id(), on));
+        return new InboxTaskRow(
+                row, columns, formatter, panels, Optional.of(onSelect).filter(allowed -> staff));
     }
 
     private UnorderedList items() {
@@ -178,7 +185,8 @@ class InboxTaskList extends Div {
                 .collect(Collectors.toMap(row -> row.task().id(), row -> row));
         for (InboxTaskRow row : rows) {
             Optional<Row> open = Optional.ofNullable(current.get(row.taskId()));
-            open.filter(found -> matching.contains(row.taskId())).ifPresentOrElse(row::show, () -> row.showRemoved(open));
+            open.filter(found -> matching.contains(row.taskId()))
+                    .ifPresentOrElse(row::show, () -> row.showRemoved(open));
         }
         long added = matching.addedSince(listed).stream()
                 .filter(id -> !shown.contains(id))
@@ -193,7 +201,8 @@ class InboxTaskList extends Div {
     void updateLocation(InboxLocation current) {
         location = current;
         rows.forEach(row -> row.updateLocation(location));
-        pages.forEach((link, page) -> link.setQueryParameters(location.withPage(page).toQueryParameters()));
+        pages.forEach(
+                (link, page) -> link.setQueryParameters(location.withPage(page).toQueryParameters()));
         int selected = location.selection().countAmong(matching);
         selectAll.setChecked(selected > 0 && selected == matching.size());
         selectAll.setIndeterminate(selected > 0 && selected < matching.size());

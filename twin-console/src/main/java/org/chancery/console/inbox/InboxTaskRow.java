@@ -15,7 +15,6 @@ import org.chancery.engine.UserTaskService;
 /** One row of the task list. Updates never change its height, so the rows below do not move. */
 class InboxTaskRow extends ListItem {
 
-
     private final transient InboxFormatter formatter;
     private final transient TaskPanelFactory panels;
     private final String id;
@@ -26,17 +25,28 @@ class InboxTaskRow extends ListItem {
     private boolean removed;
 
     /** @param onSelect called when the row is selected or deselected; empty if it is not selectable */
-    InboxTaskRow(Row row, List<Column> columns, InboxFormatter formatter, TaskPanelFactory panels, Optional<Consumer<Boolean>> onSelect) {
+    InboxTaskRow(
+            Row row,
+            List<Column> columns,
+            InboxFormatter formatter,
+            TaskPanelFactory panels,
+            Optional<Consumer<Boolean>> onSelect) {
         this.formatter = formatter;
         this.panels = panels;
         UserTaskService.Task task = row.task();
         id = task.id();
         String about = task.title().isEmpty() ? task.caseNumber() : task.title();
-        checkbox = new HtmlCheckbox("pick-" + id, formatter.t("inbox.pick.one", formatter.name(task), about), onSelect.orElse(on -> {}));
+        checkbox = new HtmlCheckbox(
+                "pick-" + id, formatter.t("inbox.pick.one", formatter.name(task), about), onSelect.orElse(on -> {}));
         onSelect.ifPresent(allowed -> add(checkbox.withHiddenLabel()));
         link.setRoute(InboxView.class);
         link.setId("task-" + id);
-        link.add(span("task-name", formatter.name(task)), span("task-about", about), columnValues(row, columns), due, assignee);
+        link.add(
+                span("task-name", formatter.name(task)),
+                span("task-about", about),
+                columnValues(row, columns),
+                due,
+                assignee);
         add(link);
         show(row);
     }
@@ -85,7 +95,8 @@ class InboxTaskRow extends ListItem {
     /** @param current the task, if it is still open and visible to the user */
     void showRemoved(Optional<Row> current) {
         setRemoved(true);
-        setAssigneeText(current.map(row -> formatter.t("inbox.row.left", panels.assigneeLabel(row.task(), formatter.locale())))
+        setAssigneeText(current.map(
+                        row -> formatter.t("inbox.row.left", panels.assigneeLabel(row.task(), formatter.locale())))
                 .orElseGet(() -> formatter.t("inbox.row.gone")));
     }
 

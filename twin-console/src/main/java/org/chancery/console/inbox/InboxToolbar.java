@@ -9,14 +9,13 @@ import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.InboxService;
-import org.chancery.engine.InboxService.FilterOptions;
 import org.chancery.engine.InboxService.Filter;
+import org.chancery.engine.InboxService.FilterOptions;
 import org.chancery.engine.InboxService.SavedFilter;
 import org.chancery.engine.InboxService.Scope;
 
 /** The controls that select a list: search, quick links, and collapsible forms to filter, sort and save. */
 class InboxToolbar extends Div {
-
 
     private final transient InboxService inboxService;
     private final transient InboxFormatter formatter;
@@ -29,7 +28,11 @@ class InboxToolbar extends Div {
     private final Div feedback = new Div();
     private transient InboxLocation location = InboxLocation.DEFAULT;
 
-    InboxToolbar(InboxService inboxService, InboxFormatter formatter, ErrorMessages errors, Consumer<InboxLocation> navigate) {
+    InboxToolbar(
+            InboxService inboxService,
+            InboxFormatter formatter,
+            ErrorMessages errors,
+            Consumer<InboxLocation> navigate) {
         this.inboxService = inboxService;
         this.formatter = formatter;
         this.errors = errors;
@@ -45,7 +48,8 @@ class InboxToolbar extends Div {
     }
 
     private Element searchForm() {
-        searchInput.setAttribute("type", "search")
+        searchInput
+                .setAttribute("type", "search")
                 .setAttribute("id", "inbox-search")
                 .setAttribute("data-key", "search")
                 .setAttribute("autocomplete", "off")
@@ -58,7 +62,9 @@ class InboxToolbar extends Div {
         Element form = new Element("form").appendChild(searchInput, find);
         form.setAttribute("role", "search").setAttribute("class", "inbox-search");
         form.addEventListener(
-                        "submit", submit -> submitSearch(searchInput.getProperty("value", "").strip()))
+                        "submit",
+                        submit -> submitSearch(
+                                searchInput.getProperty("value", "").strip()))
                 .preventDefault();
         return form;
     }

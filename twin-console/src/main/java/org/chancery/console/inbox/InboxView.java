@@ -18,32 +18,31 @@ import java.time.Clock;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ModelTextCache;
-import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.AbstractConsoleView;
-import org.chancery.console.shell.UnavailableShardsBanner;
-import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.HtmlCheckbox;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.BulkTaskOperation;
-import org.chancery.engine.OrganisationService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.InboxService;
 import org.chancery.engine.InboxService.FilterOptions;
 import org.chancery.engine.InboxService.NextResult;
+import org.chancery.engine.OrganisationService;
 import org.chancery.engine.ShardRegistry;
 
 /** The open tasks, next to the selected task. The filter, order, page, selection and task are in the URL. */
 @Route("inbox")
 @RolesAllowed({"CLERK", "SUPERVISOR", "APPLICANT"})
 public class InboxView extends AbstractConsoleView implements BeforeEnterObserver {
-
 
     private final transient Engine engine;
     private final transient InboxService inboxService;
@@ -143,9 +142,11 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
     public void beforeEnter(BeforeEnterEvent event) {
         InboxLocation requested = InboxLocation.of(event.getLocation().getQueryParameters());
         boolean sameList = choices != null && requested.hasSameList(location);
-        boolean keepsSelection = location.isSelectionTooLarge() && requested.filter().equals(location.filter());
+        boolean keepsSelection =
+                location.isSelectionTooLarge() && requested.filter().equals(location.filter());
         // Opening or closing a task leaves the rows in place; requesting the same list again reloads it.
-        boolean keepRows = sameList && !(requested.task().isEmpty() && location.task().isEmpty());
+        boolean keepRows =
+                sameList && !(requested.task().isEmpty() && location.task().isEmpty());
         location = keepsSelection ? requested.withSelection(location.selection()) : requested;
         feedback.removeAll();
         if (!keepRows) {
@@ -163,7 +164,8 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
         location = newLocation;
         list.updateLocation(location);
         back.setQueryParameters(location.withTask("").toQueryParameters());
-        getUI().ifPresent(ui -> ui.getPage().getHistory().replaceState(null, new Location("inbox", location.toQueryParameters())));
+        getUI().ifPresent(ui ->
+                ui.getPage().getHistory().replaceState(null, new Location("inbox", location.toQueryParameters())));
     }
 
     private void reload() {
@@ -194,17 +196,20 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
     }
 
     private void openNextTask() {
-        tryExecute(() -> inboxService.claimNext(CurrentUser.actor(), location.filter(), location.task())
+        tryExecute(() -> inboxService
+                .claimNext(CurrentUser.actor(), location.filter(), location.task())
                 .ifPresentOrElse(
                         this::open,
-                        () -> feedback.add(new MessageBanner(MessageBanner.Kind.NOTE, t("inbox.next.none"), t("inbox.next.none.text")))));
+                        () -> feedback.add(new MessageBanner(
+                                MessageBanner.Kind.NOTE, t("inbox.next.none"), t("inbox.next.none.text")))));
     }
 
     private void open(NextResult next) {
         replaceLocation(location.withTask(next.row().task().id()));
         refresh();
         showTask();
-        MessageBanner explanation = new MessageBanner(MessageBanner.Kind.NOTE, t("inbox.next.why"), formatter.explainNext(next));
+        MessageBanner explanation =
+                new MessageBanner(MessageBanner.Kind.NOTE, t("inbox.next.why"), formatter.explainNext(next));
         explanation.setId("inbox-why");
         detail.addComponentAsFirst(explanation);
         focus(explanation);
@@ -272,7 +277,11 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
             });
             feedback.removeAll();
             tryExecute(() -> {
-                dialog.open(action, location, choices, action == BulkTaskOperation.Action.REASSIGN ? colleagues() : List.of());
+                dialog.open(
+                        action,
+                        location,
+                        choices,
+                        action == BulkTaskOperation.Action.REASSIGN ? colleagues() : List.of());
                 add(dialog);
             });
         }

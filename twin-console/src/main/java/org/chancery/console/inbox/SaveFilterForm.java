@@ -6,19 +6,18 @@ import com.vaadin.flow.component.html.Paragraph;
 import java.util.List;
 import java.util.function.Consumer;
 import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.InboxService;
-import org.chancery.engine.InboxService.FilterOptions;
 import org.chancery.engine.InboxService.Filter;
+import org.chancery.engine.InboxService.FilterOptions;
 import org.chancery.engine.InboxService.SavedFilter;
 
 /** Saves the current filter and sort order for the user or a department, and removes saved filters. */
 class SaveFilterForm extends Div {
-
 
     private final transient InboxFormatter formatter;
     private final transient ErrorMessages errors;
@@ -49,11 +48,13 @@ class SaveFilterForm extends Div {
         NativeButton save = new NativeButton(
                 formatter.t("inbox.save.do"),
                 click -> execute(
-                        () -> inboxService.saveFilter(CurrentUser.actor(), name.value(), group.value(), filter, location.sort()),
+                        () -> inboxService.saveFilter(
+                                CurrentUser.actor(), name.value(), group.value(), filter, location.sort()),
                         formatter.t("inbox.save.done", name.value())));
         save.setId("save-do");
         save.addClassName("action");
-        Paragraph summary = new Paragraph(formatter.t("inbox.save.what", String.join(" · ", formatter.describeFilter(filter, choices))));
+        Paragraph summary = new Paragraph(
+                formatter.t("inbox.save.what", String.join(" · ", formatter.describeFilter(filter, choices))));
         summary.addClassName("muted");
         Div buttons = new Div(save);
         buttons.addClassName("inbox-buttons");

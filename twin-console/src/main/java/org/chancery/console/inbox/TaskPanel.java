@@ -8,19 +8,18 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.RouterLink;
 import java.util.Map;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.form.CaseForm;
-import org.chancery.console.form.TaskDraftControl;
 import org.chancery.console.form.FormPanel;
+import org.chancery.console.form.TaskDraftControl;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.engine.OrganisationService;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.OrganisationService;
 import org.chancery.engine.UserTaskService;
 
 /** Shows one task with its subject, assignee and form. Only the assignee can fill in the form. */
 class TaskPanel extends Div {
-
 
     /** Notified when the task changes or is finished. */
     interface Listener {
@@ -94,7 +93,8 @@ class TaskPanel extends Div {
             form.show(detail.form(), detail.values(), texts, true);
             return form;
         }
-        TaskDraftControl draft = new TaskDraftControl(context.engine.backOffice().documents(), context.errors, context.time, detail);
+        TaskDraftControl draft =
+                new TaskDraftControl(context.engine.backOffice().documents(), context.errors, context.time, detail);
         FormPanel form = new FormPanel(
                 context.errors,
                 detail.form(),
@@ -114,13 +114,15 @@ class TaskPanel extends Div {
         Div bar = new Div(assignee);
         bar.addClassName("holding");
         if (task.assignee().isEmpty() && !handling.barred()) {
-            NativeButton claim =
-                    button("inbox.task.claim", () -> context.engine.tasks().claim(CurrentUser.actor(), task.id()), "primary");
+            NativeButton claim = button(
+                    "inbox.task.claim", () -> context.engine.tasks().claim(CurrentUser.actor(), task.id()), "primary");
             claim.getElement().setAttribute("data-key", "claim");
             bar.add(claim);
         } else if (handling.canComplete() && !task.group().isEmpty()) {
             bar.add(button(
-                    "inbox.task.release", () -> context.engine.tasks().release(CurrentUser.actor(), task.id()), "plain"));
+                    "inbox.task.release",
+                    () -> context.engine.tasks().release(CurrentUser.actor(), task.id()),
+                    "plain"));
         }
         return bar;
     }

@@ -3,20 +3,20 @@ package org.chancery.console.inbox;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import java.util.Locale;
-import org.chancery.console.security.DisplayNameResolver;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.cases.CaseProgressPanel;
 import org.chancery.console.cases.RatedCasePanel;
 import org.chancery.console.city.CaseEvidenceController;
 import org.chancery.console.city.CaseEvidencePanel;
-import org.chancery.console.sla.SlaPanelFactory;
-import org.chancery.console.organisation.OrganisationViewContext;
 import org.chancery.console.documents.DocumentPanelFactory;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.organisation.OrganisationViewContext;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.sla.SlaPanelFactory;
 import org.chancery.engine.Engine;
 import org.chancery.engine.UserTaskService;
 
@@ -75,7 +75,8 @@ public final class TaskPanelFactory {
             rated.show(task.caseNumber());
             CaseEvidencePanel evidence = evidencePanels.panel(H3::new);
             evidence.show(task.caseNumber());
-            sidebar.add(rated, evidence, progress, documentPanels.create(task.caseNumber(), H3::new), progress.history());
+            sidebar.add(
+                    rated, evidence, progress, documentPanels.create(task.caseNumber(), H3::new), progress.history());
         }
         return sidebar;
     }

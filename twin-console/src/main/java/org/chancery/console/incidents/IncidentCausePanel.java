@@ -12,14 +12,14 @@ import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.batches.AdminActionForm;
 import org.chancery.console.batches.BatchLauncher;
 import org.chancery.console.batches.ProcessAdminContext;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.DataTable;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ProcessAdminService.Cause;
 import org.chancery.engine.ProcessAdminService.Incident;
@@ -40,8 +40,8 @@ class IncidentCausePanel extends Div {
     private final Div formArea = new Div();
     private final Div list = new Div();
     private final Div content = new Div();
-    private final MessageBanner resolvedBanner =
-            new MessageBanner(MessageBanner.Kind.DONE, getTranslation("incidents.gone"), getTranslation("incidents.gone.text"));
+    private final MessageBanner resolvedBanner = new MessageBanner(
+            MessageBanner.Kind.DONE, getTranslation("incidents.gone"), getTranslation("incidents.gone.text"));
     private transient Optional<Cause> rendered = Optional.empty();
 
     IncidentCausePanel(ProcessAdminContext context, String id) {
@@ -99,15 +99,19 @@ class IncidentCausePanel extends Div {
         cause.note().ifPresent(note -> {
             String by =
                     context.personName(note.by(), this) + " · " + context.time().dateTime(note.at(), locale);
-            all.addItem(t("incidents.note"), new Div(new Div(note.text()), ProcessAdminContext.styled(new Span(by), "muted")));
+            all.addItem(
+                    t("incidents.note"),
+                    new Div(new Div(note.text()), ProcessAdminContext.styled(new Span(by), "muted")));
         });
         return all;
     }
 
     private void showIncidents(Cause cause, List<Incident> incidents) {
-        DataTable rows = new DataTable(t("incidents.cases"), List.of(t("case.number"), t("incidents.since"), t("act.column")));
+        DataTable rows =
+                new DataTable(t("incidents.cases"), List.of(t("case.number"), t("incidents.since"), t("act.column")));
         for (Incident incident : incidents) {
-            NativeButton retry = ProcessAdminContext.styled(new NativeButton(t("act.retry"), click -> openRetryForm(incident)), "link");
+            NativeButton retry = ProcessAdminContext.styled(
+                    new NativeButton(t("act.retry"), click -> openRetryForm(incident)), "link");
             retry.setAriaLabel(t("act.retry.of", incident.caseNumber()));
             rows.addRow(
                     ProcessAdminContext.caseLink(incident.caseNumber()),
@@ -128,7 +132,8 @@ class IncidentCausePanel extends Div {
                         reason -> {
                             context.adminService().retry(CurrentUser.actor(), incident.id(), reason);
                             feedback.removeAll();
-                            feedback.add(new MessageBanner(MessageBanner.Kind.DONE, t("act.done"), t("act.retry.done")));
+                            feedback.add(
+                                    new MessageBanner(MessageBanner.Kind.DONE, t("act.done"), t("act.retry.done")));
                             refresh();
                         },
                         new Paragraph(t("batch.effect.RETRY")))
@@ -136,7 +141,8 @@ class IncidentCausePanel extends Div {
     }
 
     private Div noteForm() {
-        LabelledField text = LabelledField.reasonInput("cause-note", t("incidents.note.text"), t("incidents.note.hint"), "", typed -> {});
+        LabelledField text = LabelledField.reasonInput(
+                "cause-note", t("incidents.note.text"), t("incidents.note.hint"), "", typed -> {});
         Div result = new Div();
         NativeButton save = ProcessAdminContext.actionButton(t("incidents.note.keep"), () -> {
             result.removeAll();

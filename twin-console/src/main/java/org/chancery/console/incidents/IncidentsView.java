@@ -11,11 +11,11 @@ import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.batches.ProcessAdminContext;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.DataTable;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.ProcessAdminService.Cause;
 import org.chancery.engine.ShardRegistry;
@@ -24,7 +24,6 @@ import org.chancery.engine.ShardRegistry;
 @Route("incidents")
 @RolesAllowed({"PROCESS_OPERATOR", "ADMINISTRATOR"})
 public class IncidentsView extends AbstractConsoleView implements BeforeEnterObserver {
-
 
     private final transient ProcessAdminContext context;
     private final Div header = new Div();
@@ -44,7 +43,10 @@ public class IncidentsView extends AbstractConsoleView implements BeforeEnterObs
     public void beforeEnter(BeforeEnterEvent event) {
         header.removeAll();
         content.removeAll();
-        event.getLocation().getQueryParameters().getSingleParameter("cause").ifPresentOrElse(this::showCause, this::showAll);
+        event.getLocation()
+                .getQueryParameters()
+                .getSingleParameter("cause")
+                .ifPresentOrElse(this::showCause, this::showAll);
     }
 
     private void showCause(String id) {
@@ -55,7 +57,8 @@ public class IncidentsView extends AbstractConsoleView implements BeforeEnterObs
     }
 
     private void showAll() {
-        header.add(new H1(t("incidents.title")), ProcessAdminContext.styled(new Paragraph(t("incidents.lead")), "lead"));
+        header.add(
+                new H1(t("incidents.title")), ProcessAdminContext.styled(new Paragraph(t("incidents.lead")), "lead"));
         rendered = Optional.empty();
         refresh = this::refreshList;
         refreshList();
@@ -86,7 +89,10 @@ public class IncidentsView extends AbstractConsoleView implements BeforeEnterObs
         Div failure = new Div(new Div(t("incidents.source." + cause.source())), new Code(cause.failure()));
         cause.note().ifPresent(note -> failure.add(ProcessAdminContext.styled(new Paragraph(note.text()), "inset")));
         rows.addRow(
-                new Div(step, ProcessAdminContext.styled(new Div(context.serviceTitle(cause.service(), getLocale())), "muted")),
+                new Div(
+                        step,
+                        ProcessAdminContext.styled(
+                                new Div(context.serviceTitle(cause.service(), getLocale())), "muted")),
                 ProcessAdminContext.styled(text(t("batch.number", cause.count())), "stuck-count"),
                 failure,
                 text(context.time().dateTime(cause.last(), getLocale())));

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.batches.AdminActionForm;
 import org.chancery.console.batches.ProcessAdminContext;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.HtmlCheckboxGroup;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
-import org.chancery.console.shell.HtmlCheckboxGroup;
 import org.chancery.engine.ProcessAdminService;
 import org.chancery.engine.ProcessAdminService.ExecutionState;
-import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Incident;
 import org.chancery.engine.ProcessAdminService.Modification;
+import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Variable;
 
 /**
@@ -29,7 +29,8 @@ import org.chancery.engine.ProcessAdminService.Variable;
  * @param container the container for the open form
  * @param onDone runs after a successful action
  */
-record InterventionForms(ProcessAdminContext context, String number, ExecutionState caseState, Div container, Runnable onDone) {
+record InterventionForms(
+        ProcessAdminContext context, String number, ExecutionState caseState, Div container, Runnable onDone) {
 
     void retry(Incident incident) {
         open(
@@ -43,9 +44,11 @@ record InterventionForms(ProcessAdminContext context, String number, ExecutionSt
         open(
                 t("intervene.correct.of", variable.name()),
                 reason -> adminService()
-                        .editVariable(CurrentUser.actor(), number, variable.name(), variable.value(), after.value(), reason),
+                        .editVariable(
+                                CurrentUser.actor(), number, variable.name(), variable.value(), after.value(), reason),
                 new KeyValueList()
-                        .addItem(t("intervene.before"), new Code(variable.value().isEmpty() ? "–" : variable.value())),
+                        .addItem(
+                                t("intervene.before"), new Code(variable.value().isEmpty() ? "–" : variable.value())),
                 after);
     }
 
@@ -71,7 +74,9 @@ record InterventionForms(ProcessAdminContext context, String number, ExecutionSt
                                 reason),
                 new Paragraph(t("intervene.move.text")),
                 ProcessAdminContext.styled(new Div(cancel, start), "side-by-side"),
-                new KeyValueList().addItem(t("intervene.before"), names(caseState.tokens())).addItem(t("intervene.after"), after),
+                new KeyValueList()
+                        .addItem(t("intervene.before"), names(caseState.tokens()))
+                        .addItem(t("intervene.after"), after),
                 deviationWarning());
     }
 
@@ -108,7 +113,8 @@ record InterventionForms(ProcessAdminContext context, String number, ExecutionSt
     }
 
     private String name(String element) {
-        return context.elementName(caseState.definitionId(), element, UI.getCurrent().getLocale());
+        return context.elementName(
+                caseState.definitionId(), element, UI.getCurrent().getLocale());
     }
 
     private ProcessAdminService adminService() {

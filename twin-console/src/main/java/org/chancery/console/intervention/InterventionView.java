@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.cases.InterventionHistory;
 import org.chancery.console.diagram.BpmnViewer;
-import org.chancery.console.shell.KeyValueList;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.DataTable;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.ProcessAdminService.ExecutionState;
 import org.chancery.engine.ProcessAdminService.Incident;
@@ -36,7 +36,6 @@ import org.chancery.engine.ProcessAdminService.Variable;
 @Route("intervene")
 @RolesAllowed({"PROCESS_OPERATOR", "ADMINISTRATOR"})
 public class InterventionView extends AbstractConsoleView implements BeforeEnterObserver {
-
 
     private record ViewState(ExecutionState caseState, List<CaseService.Step> steps) {}
 
@@ -129,7 +128,10 @@ public class InterventionView extends AbstractConsoleView implements BeforeEnter
                     ? text(t("incidents.by-itself"))
                     : ProcessAdminContext.actionButton(t("act.retry"), () -> forms.retry(incident));
             status.add(new MessageBanner(
-                    MessageBanner.Kind.PROBLEM, t("incidents.at", forms.names(List.of(incident.element()))), "", retry));
+                    MessageBanner.Kind.PROBLEM,
+                    t("incidents.at", forms.names(List.of(incident.element()))),
+                    "",
+                    retry));
         }
         Div buttons = ProcessAdminContext.styled(new Div(), "links", "acts");
         if (!caseState.suspended()) {
@@ -137,7 +139,8 @@ public class InterventionView extends AbstractConsoleView implements BeforeEnter
                     ProcessAdminContext.actionButton(t("intervene.move"), forms::move),
                     ProcessAdminContext.actionButton(t("intervene.restart"), forms::restart));
         }
-        buttons.add(ProcessAdminContext.actionButton(t(caseState.suspended() ? "intervene.resume" : "intervene.suspend"), forms::toggleSuspension));
+        buttons.add(ProcessAdminContext.actionButton(
+                t(caseState.suspended() ? "intervene.resume" : "intervene.suspend"), forms::toggleSuspension));
         status.add(buttons);
     }
 
@@ -163,7 +166,8 @@ public class InterventionView extends AbstractConsoleView implements BeforeEnter
                     new Code(variable.name()),
                     new Code(variable.value().isEmpty() ? "–" : variable.value()),
                     variable.lock()
-                            .<Component>map(lock -> ProcessAdminContext.styled(text(t("intervene.lock." + lock)), "muted"))
+                            .<Component>map(
+                                    lock -> ProcessAdminContext.styled(text(t("intervene.lock." + lock)), "muted"))
                             .orElse(ProcessAdminContext.styled(edit, "link")));
         }
         return rows;

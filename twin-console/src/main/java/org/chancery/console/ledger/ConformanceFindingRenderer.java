@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.chancery.console.shell.StructuredMessageParagraph;
 import org.chancery.console.shell.TermNameResolver;
 import org.chancery.engine.CaseCertificationService;
-import org.chancery.ledger.TextSanitizer;
 import org.chancery.ledger.ConformanceFinding;
+import org.chancery.ledger.TextSanitizer;
 
 /** Renders a witness's findings as signed, adding a localised explanation if this node has the same finding. */
 final class ConformanceFindingRenderer {
@@ -67,10 +67,15 @@ final class ConformanceFindingRenderer {
         };
     }
 
-    private ListItem item(String title, Optional<CaseCertificationService.FindingDescription> known, TermNameResolver terms, String reason) {
+    private ListItem item(
+            String title,
+            Optional<CaseCertificationService.FindingDescription> known,
+            TermNameResolver terms,
+            String reason) {
         ListItem item = new ListItem(new Span(title));
         String language = locale.getLanguage().equals("en") ? "en" : "zh";
-        known.ifPresent(one -> item.add(new StructuredMessageParagraph(one.messages().get(language), terms)));
+        known.ifPresent(
+                one -> item.add(new StructuredMessageParagraph(one.messages().get(language), terms)));
         Paragraph signed = new Paragraph(new Code(TextSanitizer.sanitize(truncate(reason))));
         signed.addClassName("as-signed");
         signed.getElement().setAttribute("lang", "en");

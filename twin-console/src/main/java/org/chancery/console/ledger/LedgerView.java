@@ -17,31 +17,30 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import org.chancery.console.shell.KeyValueList;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ModelTextCache;
-import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.DateTimeFormats;
-import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.AbstractConsoleView;
-import org.chancery.console.shell.ShardUrls;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.ShardSelector;
+import org.chancery.console.shell.ShardUrls;
 import org.chancery.console.shell.TermNameResolver;
-import org.chancery.engine.EngineAvailability;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerStatus;
+import org.chancery.ledger.TreeHead;
 import tools.jackson.databind.JsonNode;
 
 /** Shows the voters, tree head, checkpoint and entries. The shard and the list position are in the URL. */
 @Route("ledger")
 @PermitAll
 public class LedgerView extends AbstractConsoleView implements BeforeEnterObserver {
-
 
     private final transient ShardRegistry shards;
     private final transient ModelTextCache texts;
@@ -101,10 +100,11 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
         } else if (engine.availability() == EngineAvailability.NO_PERSON_KEYS) {
             status.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("ledger.nokeys.title"), t("ledger.nokeys")));
         }
-        KeyValueList details =
-                new KeyValueList().addItem(t("ledger.height"), String.valueOf(ledgerStatus.head().size()));
+        KeyValueList details = new KeyValueList()
+                .addItem(t("ledger.height"), String.valueOf(ledgerStatus.head().size()));
         details.addClassName("across");
-        details.addItem(t("ledger.origin"), ledgerStatus.origin()).addItem(t("ledger.term"), String.valueOf(ledgerStatus.term()));
+        details.addItem(t("ledger.origin"), ledgerStatus.origin())
+                .addItem(t("ledger.term"), String.valueOf(ledgerStatus.term()));
         details.addItem(t("ledger.root"), shortHash(ledgerStatus.head()));
         status.add(details);
         if (ledgerStatus.singleMachine()) {
@@ -184,7 +184,9 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
     private Map<String, String> definitions() {
         return engine.models().versions().stream()
                 .collect(Collectors.toMap(
-                        version -> version.key() + ' ' + version.version(), ModelService.Version::definitionId, (a, b) -> a));
+                        version -> version.key() + ' ' + version.version(),
+                        ModelService.Version::definitionId,
+                        (a, b) -> a));
     }
 
     /** Resolves element names if the entry identifies their deployed process. */
@@ -192,7 +194,9 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
         Map<String, String> definitions = definitions();
         return (record, transition) -> {
             String element = transition.path("element").asString("");
-            JsonNode source = transition.has("process") ? transition : record; // values shared by all transitions are stored on the record
+            JsonNode source = transition.has("process")
+                    ? transition
+                    : record; // values shared by all transitions are stored on the record
             String definition = definitions.get(source.path("process").asString("")
                     + ' '
                     + source.path("version").asString(""));

@@ -12,19 +12,18 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ShardUrls;
 import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
-import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.WitnessService;
+import org.chancery.ledger.WitnessStatus;
 
 /** Lists the log's witnesses, with how far each has cosigned it and each one's conformance statement. */
 class LedgerWitnessList extends Div {
-
 
     /** More would push the entries off the screen; the signed statement lists them all. */
     private static final int MAX_FINDINGS = 20;
@@ -33,7 +32,8 @@ class LedgerWitnessList extends Div {
     private final transient DateTimeFormats time;
     private final transient ConformanceFindingRenderer items;
 
-    LedgerWitnessList(WitnessService witnesses, ShardUrls shard, DateTimeFormats time, ConformanceFindingRenderer items) {
+    LedgerWitnessList(
+            WitnessService witnesses, ShardUrls shard, DateTimeFormats time, ConformanceFindingRenderer items) {
         this.shard = shard;
         this.time = time;
         this.items = items;
@@ -46,8 +46,8 @@ class LedgerWitnessList extends Div {
         }
         all.stream()
                 .filter(witness -> witness.splitViews() > 0)
-                .forEach(witness -> add(
-                        new MessageBanner(MessageBanner.Kind.PROBLEM, t("ledger.split.title"), t("ledger.split", witness.name()))));
+                .forEach(witness -> add(new MessageBanner(
+                        MessageBanner.Kind.PROBLEM, t("ledger.split.title"), t("ledger.split", witness.name()))));
         DataTable rows = new DataTable(
                 t("ledger.witnesses"),
                 List.of(t("ledger.witness"), t("ledger.cosigned"), t("ledger.cosigned.at"), t("ledger.conformance")));
@@ -59,7 +59,9 @@ class LedgerWitnessList extends Div {
                     new Code(witness.name()),
                     text(witness.failure()
                             .orElseGet(() -> String.valueOf(witness.head().size()))),
-                    text(witness.at().map(at -> time.dateTimeWithSeconds(at, getLocale())).orElse("–")),
+                    text(witness.at()
+                            .map(at -> time.dateTimeWithSeconds(at, getLocale()))
+                            .orElse("–")),
                     conformanceCell(witness, conformance));
         }
         add(rows);
@@ -87,7 +89,10 @@ class LedgerWitnessList extends Div {
                 deviations + unchecked == 0
                         ? t("ledger.conformance.all", size, at)
                         : t("ledger.conformance.but", size, String.valueOf(deviations), String.valueOf(unchecked), at));
-        return new Div(label, new Text(" "), link("lawfulness/" + conformance.keyId(), "ledger.conformance.note", conformance));
+        return new Div(
+                label,
+                new Text(" "),
+                link("lawfulness/" + conformance.keyId(), "ledger.conformance.note", conformance));
     }
 
     private Anchor link(String path, String label, ConformanceStatement conformance) {
@@ -120,7 +125,8 @@ class LedgerWitnessList extends Div {
 
     private ListItem disputedItem(MergedFindings.Disputed one) {
         ListItem item = item(one.finding());
-        item.add(new Text(t("ledger.findings.by", String.join(", ", one.reportedBy()), String.join(", ", one.notReportedBy()))));
+        item.add(new Text(
+                t("ledger.findings.by", String.join(", ", one.reportedBy()), String.join(", ", one.notReportedBy()))));
         return item;
     }
 

@@ -52,7 +52,8 @@ record MergedFindings(List<ConformanceFinding> agreed, List<Disputed> disputed) 
                 found.stream().filter(one -> !one.notReportedBy().isEmpty()).toList());
     }
 
-    private static Disputed compareWitnesses(String line, ConformanceFinding finding, Map<ConformanceStatement, Set<String>> listed) {
+    private static Disputed compareWitnesses(
+            String line, ConformanceFinding finding, Map<ConformanceStatement, Set<String>> listed) {
         List<String> reportedBy = new ArrayList<>();
         List<String> notReportedBy = new ArrayList<>();
         listed.forEach((statement, lines) -> {

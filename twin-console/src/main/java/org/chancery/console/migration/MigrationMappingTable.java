@@ -16,13 +16,13 @@ import org.chancery.engine.ProcessAdminService.Request;
 /** Lists each element with waiting cases, its migration target and any obstacle. */
 class MigrationMappingTable extends Div {
 
-
     private final transient ProcessAdminContext context;
     private final transient Request request;
     private final String to;
 
     /** @param from the id of the source definition; {@code to} is the id of the target */
-    MigrationMappingTable(ProcessAdminContext context, Request request, String from, String to, List<Mapping> mappings) {
+    MigrationMappingTable(
+            ProcessAdminContext context, Request request, String from, String to, List<Mapping> mappings) {
         this.context = context;
         this.request = request;
         this.to = to;
@@ -41,8 +41,10 @@ class MigrationMappingTable extends Div {
                             : targetSelect(mapping, name),
                     mapping.obstacle()
                             .map(code -> ProcessAdminContext.styled(
-                                    new Span(context.errorMessage(code, from, mapping.element(), getLocale())), "blocks"))
-                            .orElseGet(() -> ProcessAdminContext.styled(new Span(getTranslation("migration.fits")), "fits")));
+                                    new Span(context.errorMessage(code, from, mapping.element(), getLocale())),
+                                    "blocks"))
+                            .orElseGet(() ->
+                                    ProcessAdminContext.styled(new Span(getTranslation("migration.fits")), "fits")));
         }
         add(rows);
     }
@@ -54,8 +56,8 @@ class MigrationMappingTable extends Div {
     private Component targetSelect(Mapping mapping, String name) {
         Map<String, String> options = new LinkedHashMap<>(Map.of("", getTranslation("migration.unmapped")));
         mapping.choices().forEach(choice -> options.put(choice, targetName(choice)));
-        MigrationSelect select =
-                new MigrationSelect("map-" + mapping.element(), options, mapping.target().orElse(""), target -> {
+        MigrationSelect select = new MigrationSelect(
+                "map-" + mapping.element(), options, mapping.target().orElse(""), target -> {
                     Map<String, String> overrides = new HashMap<>(request.renamed());
                     overrides.put(mapping.element(), target);
                     overrides.values().remove("");

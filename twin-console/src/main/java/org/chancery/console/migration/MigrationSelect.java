@@ -9,7 +9,6 @@ import org.chancery.engine.ProcessAdminService.Request;
 /** A select in the wizard. On change, it navigates to the URL of the resulting request and regains the focus. */
 class MigrationSelect extends HtmlSelect {
 
-
     /** @param options labels by value, in display order */
     MigrationSelect(String id, Map<String, String> options, String selected, Function<String, Request> request) {
         super(options, selected);

@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.batches.BatchLauncher;
 import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.diagram.BpmnViewer;
-import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ProcessAdminService.Mapping;
 import org.chancery.engine.ProcessAdminService.Request;
@@ -35,7 +35,6 @@ import org.chancery.engine.ProcessAdminService.Request;
 public class MigrationView extends AbstractConsoleView implements BeforeEnterObserver {
 
     static final String ROUTE = "versions/migration";
-
 
     private final transient ProcessAdminContext context;
     private final H1 title = new H1();
@@ -57,7 +56,8 @@ public class MigrationView extends AbstractConsoleView implements BeforeEnterObs
                 title,
                 new H2(t("migration.step.versions")),
                 target,
-                ProcessAdminContext.styled(new Div(new Div(beforeName, before), new Div(afterName, after)), "side-by-side"),
+                ProcessAdminContext.styled(
+                        new Div(new Div(beforeName, before), new Div(afterName, after)), "side-by-side"),
                 new H2(t("migration.step.mapping")),
                 new Paragraph(t("migration.mapping.text")),
                 mapping,
@@ -92,7 +92,8 @@ public class MigrationView extends AbstractConsoleView implements BeforeEnterObs
     }
 
     private static int parseNumber(QueryParameters parameters, String name) {
-        return parameters.getSingleParameter(name)
+        return parameters
+                .getSingleParameter(name)
                 .filter(text -> text.matches("\\d{1,9}"))
                 .map(Integer::valueOf)
                 .orElse(0);
@@ -120,7 +121,12 @@ public class MigrationView extends AbstractConsoleView implements BeforeEnterObs
         target.add(versionSelect(request, versions.keySet()));
         beforeName.setText(t("migration.from", request.from()));
         afterName.setText(t("migration.to", request.to()));
-        showDiagram(before, from, beforeName, mappings.stream().map(Mapping::element).toList(), blocked);
+        showDiagram(
+                before,
+                from,
+                beforeName,
+                mappings.stream().map(Mapping::element).toList(),
+                blocked);
         showDiagram(
                 after,
                 to,
@@ -136,7 +142,8 @@ public class MigrationView extends AbstractConsoleView implements BeforeEnterObs
                         ? ProcessAdminContext.styled(
                                 ProcessAdminContext.actionButton(
                                         t("migration.preview"),
-                                        () -> new BatchLauncher(context, formArea).open(request, request.subject(), from)),
+                                        () -> new BatchLauncher(context, formArea)
+                                                .open(request, request.subject(), from)),
                                 "primary")
                         : new MessageBanner(
                                 MessageBanner.Kind.PROBLEM,
@@ -159,7 +166,8 @@ public class MigrationView extends AbstractConsoleView implements BeforeEnterObs
         return ProcessAdminContext.styled(new Div(label, select), "ground-field");
     }
 
-    private void showDiagram(BpmnViewer diagram, String definitionId, H3 name, List<String> tokens, List<String> blocked) {
+    private void showDiagram(
+            BpmnViewer diagram, String definitionId, H3 name, List<String> tokens, List<String> blocked) {
         diagram.show(
                 context.engine().models().diagram(definitionId),
                 name.getText(),

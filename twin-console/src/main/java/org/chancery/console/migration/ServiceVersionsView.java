@@ -13,14 +13,14 @@ import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Map;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.batches.AdminActionForm;
 import org.chancery.console.batches.BatchLauncher;
 import org.chancery.console.batches.ProcessAdminContext;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.DataTable;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.ProcessAdminService.Service;
@@ -31,7 +31,6 @@ import org.chancery.engine.ShardRegistry;
 @Route("versions")
 @RolesAllowed({"PROCESS_OPERATOR", "ADMINISTRATOR"})
 public class ServiceVersionsView extends AbstractConsoleView implements BeforeEnterObserver {
-
 
     private final transient ProcessAdminContext context;
     private final Div feedback = new Div();
@@ -80,11 +79,13 @@ public class ServiceVersionsView extends AbstractConsoleView implements BeforeEn
         String title = t(service.suspended() ? "versions.reopen" : "versions.close");
         Div applicationStatus = new Div(
                 ProcessAdminContext.styled(text(t(service.suspended() ? "versions.closed" : "versions.taking")), "tag"),
-                ProcessAdminContext.styled(new NativeButton(title, click -> openServiceSuspensionForm(service, name, title)), "link"));
+                ProcessAdminContext.styled(
+                        new NativeButton(title, click -> openServiceSuspensionForm(service, name, title)), "link"));
         // a process started by another process takes no applications
         applicationStatus.setVisible(context.engine().models().services().stream()
                 .anyMatch(offered -> offered.key().equals(service.key())));
-        Section section = new Section(new H2(name), ProcessAdminContext.styled(applicationStatus, "links", "acts"), rows);
+        Section section =
+                new Section(new H2(name), ProcessAdminContext.styled(applicationStatus, "links", "acts"), rows);
         section.getElement().setAttribute("data-service", service.key());
         return section;
     }
@@ -94,7 +95,9 @@ public class ServiceVersionsView extends AbstractConsoleView implements BeforeEn
         if (version != newest) {
             Request request = Request.migration(service.key(), version.number(), newest.number(), Map.of());
             actions.add(new Anchor(
-                    MigrationView.ROUTE + "?" + MigrationView.toQueryParameters(request).getQueryString(), t("versions.migrate")));
+                    MigrationView.ROUTE + "?"
+                            + MigrationView.toQueryParameters(request).getQueryString(),
+                    t("versions.migrate")));
         }
         if (version.open() > version.suspended()) {
             actions.add(suspensionButton(service, version, true));
@@ -113,7 +116,8 @@ public class ServiceVersionsView extends AbstractConsoleView implements BeforeEn
         return ProcessAdminContext.styled(
                 new NativeButton(
                         t(suspend ? "versions.suspend" : "versions.resume"),
-                        click -> new BatchLauncher(context, formArea).open(request, service.key(), version.definitionId())),
+                        click -> new BatchLauncher(context, formArea)
+                                .open(request, service.key(), version.definitionId())),
                 "link");
     }
 
@@ -123,7 +127,8 @@ public class ServiceVersionsView extends AbstractConsoleView implements BeforeEn
                         title,
                         reason -> {
                             context.adminService()
-                                    .setServiceSuspended(CurrentUser.actor(), service.key(), !service.suspended(), reason);
+                                    .setServiceSuspended(
+                                            CurrentUser.actor(), service.key(), !service.suspended(), reason);
                             feedback.removeAll();
                             feedback.add(new MessageBanner(MessageBanner.Kind.DONE, t("act.done"), ""));
                             refresh();

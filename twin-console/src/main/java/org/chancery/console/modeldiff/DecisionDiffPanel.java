@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.console.diagram.DecisionTableViewer;
-import org.chancery.engine.ModelDiffService.Change;
 import org.chancery.engine.DecisionModel;
+import org.chancery.engine.ModelDiffService.Change;
 
 /** Shows one revision of a file's decisions, changed ones first, with rows, columns and cells highlighted. */
 class DecisionDiffPanel extends Div {
@@ -64,7 +64,8 @@ class DecisionDiffPanel extends Div {
 
     /** Returns the zero-based row or column index, or a negative value if there is none. */
     private static int index(DiffSide side, Change change, String newKey, String oldKey) {
-        Object position = change.details().get(side.earlier() && change.details().containsKey(oldKey) ? oldKey : newKey);
+        Object position =
+                change.details().get(side.earlier() && change.details().containsKey(oldKey) ? oldKey : newKey);
         return position instanceof Number number ? number.intValue() - 1 : -1;
     }
 

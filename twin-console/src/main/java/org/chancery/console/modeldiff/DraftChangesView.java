@@ -6,17 +6,16 @@ import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.ModelRevisionRef;
 
 /** Compares a draft with its base, or with the revision in the URL parameter {@code before}. */
 @Route("workbench/changes")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class DraftChangesView extends AbstractDraftView {
-
 
     public DraftChangesView(WorkbenchContext context) {
         super(DraftTab.CHANGES, context);
@@ -25,8 +24,9 @@ public class DraftChangesView extends AbstractDraftView {
     @Override
     protected Component createContent(DraftSession draft) {
         RevisionLookup revisions = new RevisionLookup(context, draft.actor(), getLocale());
-        Optional<ModelRevisionRef> before =
-                parameter("before").map(RevisionLookup::parse).or(() -> draft.draft().base());
+        Optional<ModelRevisionRef> before = parameter("before")
+                .map(RevisionLookup::parse)
+                .or(() -> draft.draft().base());
         ModelRevisionRef after = draft.draft().latestRevision();
         return new Div(
                 new RevisionSelector(revisions, before, after, false, (from, to) -> url(draft, from, "")),

@@ -15,7 +15,6 @@ import org.chancery.engine.ModelDiffService.Change;
 /** Lists changes with their severity in the given order, or states that there are none. */
 public class ModelChangeList extends Div {
 
-
     public ModelChangeList(List<Change> changes) {
         this(changes, Optional.empty());
     }
@@ -39,7 +38,8 @@ public class ModelChangeList extends Div {
         String sentence = change.message(getLocale());
         Div description = new Div();
         if (onSelect.isPresent() && !change.file().isEmpty()) {
-            NativeButton button = new NativeButton(sentence, click -> onSelect.get().accept(change));
+            NativeButton button =
+                    new NativeButton(sentence, click -> onSelect.get().accept(change));
             button.addClassName("change-sentence");
             description.add(button);
         } else {
@@ -47,7 +47,8 @@ public class ModelChangeList extends Div {
         }
         List<String> details = change.detailLines(getLocale());
         if (!details.isEmpty()) {
-            description.add(new UnorderedList(details.stream().map(ListItem::new).toArray(ListItem[]::new)));
+            description.add(
+                    new UnorderedList(details.stream().map(ListItem::new).toArray(ListItem[]::new)));
         }
         ListItem item = new ListItem(severity, description);
         item.getElement().setAttribute("data-severity", change.severity().name());

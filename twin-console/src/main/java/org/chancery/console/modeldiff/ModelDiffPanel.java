@@ -14,7 +14,6 @@ import org.chancery.engine.ModelRevisionRef;
 /** Compares two revisions: change counts by severity, the list of changes and the files side by side. */
 class ModelDiffPanel extends Div {
 
-
     /**
      * @param severity the name of the severity to list; any other value lists all
      * @param urlFor returns this comparison's URL for a severity name or an empty string
@@ -40,8 +39,10 @@ class ModelDiffPanel extends Div {
         filters.addClassName("filters");
         filters.setAriaLabel(getTranslation("changes.filter"));
         Stream.concat(Stream.of(""), Stream.of(Severity.values()).map(Severity::name))
-                .forEach(name -> filters.add(filterLink(name, name.isEmpty() ? all : withSeverity(name, all), selected, urlFor)));
-        SideBySideDiff files = new SideBySideDiff(oldSide, newSide, all, listed.getFirst().file());
+                .forEach(name -> filters.add(
+                        filterLink(name, name.isEmpty() ? all : withSeverity(name, all), selected, urlFor)));
+        SideBySideDiff files =
+                new SideBySideDiff(oldSide, newSide, all, listed.getFirst().file());
         add(filters, new ModelChangeList(listed, Optional.of(files::scrollTo)), files);
     }
 

@@ -11,15 +11,14 @@ import jakarta.annotation.security.RolesAllowed;
 import java.util.Optional;
 import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.DraftTab;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.ModelRevisionRef;
 
 /** Compares the revisions in the URL parameters {@code before} and {@code after}. The URL is a permalink. */
 @Route("workbench/compare")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class RevisionCompareView extends AbstractConsoleView implements BeforeEnterObserver {
-
 
     private final transient WorkbenchContext context;
 
@@ -32,8 +31,10 @@ public class RevisionCompareView extends AbstractConsoleView implements BeforeEn
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
         QueryParameters parameters = event.getLocation().getQueryParameters();
-        Optional<ModelRevisionRef> before = parameters.getSingleParameter("before").map(RevisionLookup::parse);
-        ModelRevisionRef after = RevisionLookup.parse(parameters.getSingleParameter("after").orElse(""));
+        Optional<ModelRevisionRef> before =
+                parameters.getSingleParameter("before").map(RevisionLookup::parse);
+        ModelRevisionRef after =
+                RevisionLookup.parse(parameters.getSingleParameter("after").orElse(""));
         RevisionLookup revisions = new RevisionLookup(context, CurrentUser.actor(), getLocale());
         ModelDiffPanel comparison = new ModelDiffPanel(
                 revisions,

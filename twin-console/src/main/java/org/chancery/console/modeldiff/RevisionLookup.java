@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.DraftSession;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 
 /** Finds the revisions that a user may compare, and their titles. */
 record RevisionLookup(WorkbenchContext context, Actor actor, Locale locale) {
@@ -46,7 +46,8 @@ record RevisionLookup(WorkbenchContext context, Actor actor, Locale locale) {
             return new DiffSide(earlier, t("changes.nothing"), ModelFiles.of(Map.of()), Map.of());
         }
         ModelFiles files = drafts().files(actor, ref.get());
-        if (ref.get() instanceof ModelRevisionRef.DeployedVersion && other.orElse(null) instanceof ModelRevisionRef.DraftRevision revision) {
+        if (ref.get() instanceof ModelRevisionRef.DeployedVersion
+                && other.orElse(null) instanceof ModelRevisionRef.DraftRevision revision) {
             files = files.with(drafts().files(actor, new ModelRevisionRef.DraftRevision(revision.draft(), 1))
                     .filterBySuffix(ModelFiles.SCENARIO));
         }
@@ -66,8 +67,9 @@ record RevisionLookup(WorkbenchContext context, Actor actor, Locale locale) {
                         .filter(one -> !one.name().isEmpty()
                                 || one.number() > draft.revision() - RECENT_REVISIONS
                                 || one.number() == drafted.revision())
-                        .forEach(one ->
-                                options.put(new ModelRevisionRef.DraftRevision(draft.id(), one.number()).text(), title(draft, one)));
+                        .forEach(one -> options.put(
+                                new ModelRevisionRef.DraftRevision(draft.id(), one.number()).text(),
+                                title(draft, one)));
             }
         }
         List<String> services = refs.stream().map(this::service).toList();

@@ -17,7 +17,6 @@ import org.chancery.engine.ModelRevisionRef;
 /** Selects the revisions to compare and offers a link for sharing the comparison. */
 class RevisionSelector extends Div {
 
-
     /**
      * @param bothSelectable whether the later revision can also be selected
      * @param url returns the URL that compares two selected revisions
@@ -29,13 +28,14 @@ class RevisionSelector extends Div {
             boolean bothSelectable,
             BiFunction<Optional<ModelRevisionRef>, ModelRevisionRef, String> url) {
         addClassName("edition-bar");
-        Map<String, String> options =
-                revisions.relatedRevisions(Stream.concat(Stream.of(after), before.stream()).toList());
+        Map<String, String> options = revisions.relatedRevisions(
+                Stream.concat(Stream.of(after), before.stream()).toList());
         Map<String, String> earlier = new LinkedHashMap<>(options);
         if (before.isEmpty()) {
             earlier.put("", getTranslation("changes.nothing"));
         }
-        HtmlSelect beforeSelect = new HtmlSelect(earlier, before.map(ModelRevisionRef::text).orElse(""));
+        HtmlSelect beforeSelect =
+                new HtmlSelect(earlier, before.map(ModelRevisionRef::text).orElse(""));
         HtmlSelect afterSelect = new HtmlSelect(options, after.text());
         add(labelled("compare-before", bothSelectable ? "changes.before" : "changes.against", beforeSelect));
         if (bothSelectable) {
@@ -43,8 +43,8 @@ class RevisionSelector extends Div {
         }
         NativeButton compare = new NativeButton(
                 getTranslation("changes.compare"),
-                click -> getUI().ifPresent(ui ->
-                        ConsoleNavigator.navigate(url.apply(ModelRevisionRef.parse(beforeSelect.value()), RevisionLookup.parse(afterSelect.value())))));
+                click -> getUI().ifPresent(ui -> ConsoleNavigator.navigate(url.apply(
+                        ModelRevisionRef.parse(beforeSelect.value()), RevisionLookup.parse(afterSelect.value())))));
         compare.setId("compare");
         compare.addClassName("action");
         add(compare, shareControls(RevisionLookup.compareUrl(before, after)));

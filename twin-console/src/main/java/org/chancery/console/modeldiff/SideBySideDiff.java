@@ -17,7 +17,6 @@ import org.chancery.engine.ModelDiffService.Change;
 /** Shows both revisions of one changed file with the differences highlighted. {@code changes.js} synchronises them. */
 class SideBySideDiff extends Section {
 
-
     /** Imported at each call site, so that no call can run before the script has loaded. */
     private static final String SCRIPT = "import(new URL('console/changes.js', document.baseURI).href)";
 

@@ -21,16 +21,16 @@ class TextDiffPanel extends Div {
         boolean hasChanges = !otherLines.containsAll(lines);
         int[] shown = IntStream.range(0, lines.size())
                 .filter(at -> !hasChanges
-                        || !otherLines.containsAll(
-                                lines.subList(Math.max(0, at - CONTEXT_LINES), Math.min(lines.size(), at + CONTEXT_LINES + 1))))
+                        || !otherLines.containsAll(lines.subList(
+                                Math.max(0, at - CONTEXT_LINES), Math.min(lines.size(), at + CONTEXT_LINES + 1))))
                 .limit(MAX_LINES + 1)
                 .toArray();
         DiffMarker mark = side.earlier() ? DiffMarker.REMOVED : DiffMarker.ADDED;
         for (int i = 0; i < Math.min(shown.length, MAX_LINES); i++) {
             String line = lines.get(shown[i]);
             boolean changed = !otherLines.contains(line);
-            Element code =
-                    new Element("code").setText(line.length() > MAX_LINE_LENGTH ? line.substring(0, MAX_LINE_LENGTH) + "…" : line);
+            Element code = new Element("code")
+                    .setText(line.length() > MAX_LINE_LENGTH ? line.substring(0, MAX_LINE_LENGTH) + "…" : line);
             Element row = new Element(changed ? side.earlier() ? "del" : "ins" : "div")
                     .setAttribute("data-line", String.valueOf(shown[i] + 1))
                     .setAttribute("data-field", line.split("[=:]", 2)[0].strip())

@@ -17,16 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.documentation.DocumentationLinks;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ModelTextCache;
-import org.chancery.console.shell.DateTimeFormats;
-import org.chancery.console.shell.DataTable;
+import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.shell.AbstractConsoleView;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.Engine;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ModelService;
 
 /** Lists all deployed versions and shows the diagram of the one selected in the URL. */
@@ -44,7 +44,12 @@ public class ModelsView extends AbstractConsoleView implements BeforeEnterObserv
     private final Div diagramArea = new Div();
     private String selectedId = "";
 
-    public ModelsView(Engine engine, ModelTextCache texts, DateTimeFormats time, DisplayNameResolver people, UiChangeBroadcaster live) {
+    public ModelsView(
+            Engine engine,
+            ModelTextCache texts,
+            DateTimeFormats time,
+            DisplayNameResolver people,
+            UiChangeBroadcaster live) {
         super("models.title");
         this.engine = engine;
         this.texts = texts;

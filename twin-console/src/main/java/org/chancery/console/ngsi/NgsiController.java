@@ -7,10 +7,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.api.CityDisabledException;
-import org.chancery.twin.NgsiService;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.twin.DigitalTwin;
+import org.chancery.twin.NgsiService;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseEntity;
@@ -34,7 +34,8 @@ class NgsiController {
     @GetMapping(NgsiService.ROOT + "/jsonldContexts/{name:core|city}")
     ResponseEntity<byte[]> context(@PathVariable String name) {
         Map<String, String> type = Map.of(HttpHeaders.CONTENT_TYPE, "application/ld+json");
-        return toResponseEntity(new NgsiService.Response(200, type, ngsi().context(name).orElseThrow()));
+        return toResponseEntity(
+                new NgsiService.Response(200, type, ngsi().context(name).orElseThrow()));
     }
 
     /** Accepts all methods and content types, so that the broker can reject them as the standard requires. */

@@ -11,14 +11,13 @@ import java.util.stream.Stream;
 import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.ClusterNodeService;
-import org.chancery.ledger.NodeRole;
+import org.chancery.engine.EngineException;
 import org.chancery.ledger.ClusterMembership;
+import org.chancery.ledger.NodeRole;
 
 /** A form for proposing a membership change: add or rekey a node, remove one, or both; or change a role, or upgrade. */
 class MembershipChangeForm extends Div {
-
 
     private final transient NodesView.Context context;
     private final Div feedback = new Div();
@@ -28,7 +27,8 @@ class MembershipChangeForm extends Div {
     private final LabelledField password;
 
     MembershipChangeForm(NodesView.Context context, ClusterNodeService.Overview overview) {
-        List<String> nodes = overview.nodes().stream().map(ClusterMembership.Node::id).toList();
+        List<String> nodes =
+                overview.nodes().stream().map(ClusterMembership.Node::id).toList();
         this.context = context;
         line = LabelledField.textArea("node-line", getTranslation("nodes.line"), getTranslation("nodes.line.hint"));
         leaving = LabelledField.select(

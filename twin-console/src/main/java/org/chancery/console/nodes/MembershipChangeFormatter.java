@@ -5,8 +5,8 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.function.BiFunction;
-import org.chancery.ledger.TextSanitizer;
 import org.chancery.ledger.NodeRole;
+import org.chancery.ledger.TextSanitizer;
 
 /** Describes a line of a {@link org.chancery.ledger.MembershipChange}: its effect and the values to verify. */
 final class MembershipChangeFormatter {
@@ -23,7 +23,11 @@ final class MembershipChangeFormatter {
         return switch (tokens[0]) {
             case "add", "renew" ->
                 tokens.length == 4
-                        ? message("nodes.change." + tokens[0], TextSanitizer.sanitize(tokens[1]), TextSanitizer.sanitize(tokens[2]), fingerprint(tokens[3]))
+                        ? message(
+                                "nodes.change." + tokens[0],
+                                TextSanitizer.sanitize(tokens[1]),
+                                TextSanitizer.sanitize(tokens[2]),
+                                fingerprint(tokens[3]))
                         : TextSanitizer.sanitize(line);
             case "remove" ->
                 message(
@@ -34,7 +38,9 @@ final class MembershipChangeFormatter {
                         ? message("nodes.change." + tokens[2], TextSanitizer.sanitize(tokens[1]))
                         : TextSanitizer.sanitize(line);
             case "upgrade" ->
-                tokens.length == 2 ? message("nodes.change.upgrade", TextSanitizer.sanitize(tokens[1])) : TextSanitizer.sanitize(line);
+                tokens.length == 2
+                        ? message("nodes.change.upgrade", TextSanitizer.sanitize(tokens[1]))
+                        : TextSanitizer.sanitize(line);
             default -> TextSanitizer.sanitize(line);
         };
     }

@@ -9,12 +9,11 @@ import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.ClusterNodeService;
+import org.chancery.engine.EngineException;
 
 /** Shows one membership change with its proposer, and lets the user decide on it if permitted. */
 class MembershipChangeItem extends Div {
-
 
     private final transient NodesView.Context context;
     private final transient ClusterNodeService.ChangeRequest change;
@@ -33,9 +32,11 @@ class MembershipChangeItem extends Div {
         header.addClassName("finding-place");
         add(header, changes, step("nodes.proposed", change.proposed()));
         change.decided()
-                .ifPresent(decided -> add(
-                        step(change.state() == ClusterNodeService.State.ORDERED ? "nodes.confirmed" : "nodes.declined", decided)));
-        if (change.state() == ClusterNodeService.State.PROPOSED && CurrentUser.actor().hasRole(Actor.Role.ADMINISTRATOR)) {
+                .ifPresent(decided -> add(step(
+                        change.state() == ClusterNodeService.State.ORDERED ? "nodes.confirmed" : "nodes.declined",
+                        decided)));
+        if (change.state() == ClusterNodeService.State.PROPOSED
+                && CurrentUser.actor().hasRole(Actor.Role.ADMINISTRATOR)) {
             add(feedback, decisionControls());
         }
     }
@@ -50,7 +51,8 @@ class MembershipChangeItem extends Div {
 
     private Paragraph step(String key, ClusterNodeService.Step step) {
         String who = context.people().name(step.by(), getLocale()).orElseGet(() -> getTranslation("person.someone"));
-        return new Paragraph(getTranslation(key, who, step.node(), context.time().dateTime(step.at(), getLocale())));
+        return new Paragraph(
+                getTranslation(key, who, step.node(), context.time().dateTime(step.at(), getLocale())));
     }
 
     private Div decisionControls() {

@@ -14,27 +14,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.security.PasswordReauthenticator;
-import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.DataTable;
-import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
 import org.chancery.engine.ClusterNodeService;
+import org.chancery.engine.Engine;
+import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.LedgerStatus.Peer;
 import org.chancery.ledger.NodeRole;
-import org.chancery.ledger.ClusterMembership;
 
 /** Shows the cluster's nodes with their roles and log sizes, and the membership changes. */
 @Route("nodes")
 @RolesAllowed({"ADMINISTRATOR", "AUDITOR"})
 public class NodesView extends AbstractConsoleView {
-
 
     private final transient Engine engine;
     private final transient Context context;
@@ -42,7 +41,12 @@ public class NodesView extends AbstractConsoleView {
     private final Div changes = new Div();
 
     /** Dependencies shared by this view's components. */
-    record Context(ClusterNodeService nodes, PasswordReauthenticator reauthenticator, ErrorMessages errors, DisplayNameResolver people, DateTimeFormats time) {}
+    record Context(
+            ClusterNodeService nodes,
+            PasswordReauthenticator reauthenticator,
+            ErrorMessages errors,
+            DisplayNameResolver people,
+            DateTimeFormats time) {}
 
     public NodesView(
             Engine engine,
@@ -99,11 +103,12 @@ public class NodesView extends AbstractConsoleView {
         Map<String, MembershipChangeItem> shown = changes.getChildren()
                 .filter(MembershipChangeItem.class::isInstance)
                 .map(MembershipChangeItem.class::cast)
-                .flatMap(item -> current.stream().filter(item::isUpToDate).map(change -> Map.entry(change.number(), item)))
+                .flatMap(item ->
+                        current.stream().filter(item::isUpToDate).map(change -> Map.entry(change.number(), item)))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         List<MembershipChangeItem> next = current.stream()
-                .map(change ->
-                        Optional.ofNullable(shown.get(change.number())).orElseGet(() -> new MembershipChangeItem(context, change)))
+                .map(change -> Optional.ofNullable(shown.get(change.number()))
+                        .orElseGet(() -> new MembershipChangeItem(context, change)))
                 .toList();
         if (!changes.getChildren().toList().equals(next)) {
             changes.getChildren().filter(old -> !next.contains(old)).toList().forEach(old -> changes.remove(old));

@@ -72,8 +72,8 @@ public final class MailChannel implements NotificationChannel {
         Locale locale = Locale.forLanguageTag(to.language());
         MessageBundles texts = formatter.texts();
         String subject = texts.getTranslation("mail.code.subject", locale);
-        String text = texts.getTranslation("mail.code", locale, code, NotificationService.CODE_VALIDITY.toMinutes()) + "\r\n\r\n"
-                + texts.getTranslation("mail.code.why", locale);
+        String text = texts.getTranslation("mail.code", locale, code, NotificationService.CODE_VALIDITY.toMinutes())
+                + "\r\n\r\n" + texts.getTranslation("mail.code.why", locale);
         return send(to, () -> writer.write(UUID.randomUUID().toString(), to.address(), at, locale, subject, text));
     }
 
@@ -93,7 +93,10 @@ public final class MailChannel implements NotificationChannel {
         String title = formatter.title(notification, locale);
         List<String> paragraphs = new ArrayList<>(List.of(
                 texts.getTranslation(
-                        "mail.about", locale, notification.caseNumber(), formatter.time().dateTime(notification.at(), locale)),
+                        "mail.about",
+                        locale,
+                        notification.caseNumber(),
+                        formatter.time().dateTime(notification.at(), locale)),
                 title));
         paragraphs.addAll(formatter.sentences(notification, message.texts(), locale));
         if (!settings.console().isEmpty()) {
@@ -120,7 +123,8 @@ public final class MailChannel implements NotificationChannel {
 
         private SmtpSession() throws GeneralSecurityException {
             super(settings.security() == Security.TLS, SSLContext.getDefault());
-            setEndpointCheckingEnabled(true); // otherwise any trusted certificate would be accepted, regardless of its name
+            setEndpointCheckingEnabled(
+                    true); // otherwise any trusted certificate would be accepted, regardless of its name
             setConnectTimeout(timeoutMillis);
             setDefaultTimeout(timeoutMillis);
         }
@@ -243,7 +247,12 @@ public final class MailChannel implements NotificationChannel {
                 default -> dataStarted ? Outcome.UNKNOWN : Outcome.NOT_NOW;
             };
             // Log only the code: the reply text may contain the address.
-            LOG.warn("Failed to deliver a notification to {}: {}, {}, last reply {}", settings.host(), outcome, cause, reply);
+            LOG.warn(
+                    "Failed to deliver a notification to {}: {}, {}, last reply {}",
+                    settings.host(),
+                    outcome,
+                    cause,
+                    reply);
             return outcome;
         }
     }

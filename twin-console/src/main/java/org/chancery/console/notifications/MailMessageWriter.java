@@ -54,7 +54,8 @@ final class MailMessageWriter {
     }
 
     private static boolean isMailbox(String address) {
-        return address.length() <= MAX_ADDRESS_LENGTH && MAILBOX.matcher(address).matches();
+        return address.length() <= MAX_ADDRESS_LENGTH
+                && MAILBOX.matcher(address).matches();
     }
 
     /** Returns the sender's address without the name. */

@@ -8,16 +8,15 @@ import com.vaadin.flow.component.html.Section;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.NotificationService.Contact;
 
 /** Edits the applicant's address for one channel. Messages use the language in which the address was entered. */
 class NotificationContactForm extends Section {
-
 
     private final transient NotificationService notifications;
     private final transient ErrorMessages errors;
@@ -69,14 +68,19 @@ class NotificationContactForm extends Section {
         code.inputElement().setAttribute("inputmode", "numeric").setAttribute("autocomplete", "one-time-code");
         NativeButton confirm = new NativeButton(
                 getTranslation("contact.confirm"),
-                click -> execute("contact.saved", () -> notifications.confirmContact(CurrentUser.actor(), channel, code.value())));
+                click -> execute(
+                        "contact.saved",
+                        () -> notifications.confirmContact(CurrentUser.actor(), channel, code.value())));
         confirm.addClassNames("action", "primary");
         verification.add(code, confirm);
     }
 
     private void save() {
         String language = getLocale().getLanguage().equals("en") ? "en" : "zh-CN";
-        execute("contact.offered", () -> notifications.requestVerification(CurrentUser.actor(), new Contact(channel, address.value(), language)));
+        execute(
+                "contact.offered",
+                () -> notifications.requestVerification(
+                        CurrentUser.actor(), new Contact(channel, address.value(), language)));
     }
 
     private void unsubscribe() {

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.NotificationService.Kind;
 import org.chancery.engine.NotificationService.CaseNotification;
+import org.chancery.engine.NotificationService.Kind;
 
 /** Formats notifications, with the same wording on screen and in every channel. */
 public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) {
@@ -29,12 +29,16 @@ public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) 
     public List<String> sentences(CaseNotification notification, Map<String, String> modelTexts, Locale locale) {
         List<String> sentences = new ArrayList<>();
         sentences.add(modelTexts.getOrDefault(
-                "notice." + notification.kind(), texts.getTranslation("notification." + notification.kind() + ".next", locale)));
+                "notice." + notification.kind(),
+                texts.getTranslation("notification." + notification.kind() + ".next", locale)));
         if (Set.of(Kind.ASKED, Kind.DECIDED, Kind.CLOSED).contains(notification.kind())) {
-            Optional.ofNullable(modelTexts.get("status." + notification.status())).ifPresent(sentences::add);
+            Optional.ofNullable(modelTexts.get("status." + notification.status()))
+                    .ifPresent(sentences::add);
         }
         String dueKey = notification.kind() == Kind.ASKED ? "notification.by.you" : "notification.by.office";
-        notification.due().ifPresent(due -> sentences.add(texts.getTranslation(dueKey, locale, time.dateTime(due, locale))));
+        notification
+                .due()
+                .ifPresent(due -> sentences.add(texts.getTranslation(dueKey, locale, time.dateTime(due, locale))));
         if (notification.kind() == Kind.LATE && notification.due().isEmpty()) {
             sentences.add(texts.getTranslation("notification.by.overdue", locale));
         }

@@ -19,12 +19,12 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.cases.CaseView;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ModelTextCache;
-import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
@@ -50,7 +50,12 @@ public class NotificationsView extends AbstractConsoleView implements BeforeEnte
     private int limit = PAGE_SIZE;
 
     public NotificationsView(
-            Engine engine, ShardRegistry shards, NotificationFormatter formatter, ModelTextCache texts, ErrorMessages errors, UiChangeBroadcaster live) {
+            Engine engine,
+            ShardRegistry shards,
+            NotificationFormatter formatter,
+            ModelTextCache texts,
+            ErrorMessages errors,
+            UiChangeBroadcaster live) {
         super("notices.title");
         this.notifications = engine.backOffice().notifications();
         this.formatter = formatter;
@@ -114,7 +119,8 @@ public class NotificationsView extends AbstractConsoleView implements BeforeEnte
             title.add(newTag);
             item.addClassName("unread");
         }
-        formatter.sentences(notification, texts.get(notification.definitionId(), locale), locale)
+        formatter
+                .sentences(notification, texts.get(notification.definitionId(), locale), locale)
                 .forEach(sentence -> item.add(new Paragraph(sentence)));
         RouterLink number = new RouterLink(notification.caseNumber(), CaseView.class, notification.caseNumber());
         number.addClassName("case-number");

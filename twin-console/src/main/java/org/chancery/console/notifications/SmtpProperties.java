@@ -38,7 +38,8 @@ public record SmtpProperties(
             throw new IllegalArgumentException("chancery.mail.from must be the sender address for notifications");
         }
         if (user.isEmpty() != passwordFile.isEmpty()) {
-            throw new IllegalArgumentException("chancery.mail.user and chancery.mail.password-file must be set together");
+            throw new IllegalArgumentException(
+                    "chancery.mail.user and chancery.mail.password-file must be set together");
         }
         if (!user.isEmpty() && security == Security.NONE) {
             throw new IllegalArgumentException("chancery.mail.security is none: a password cannot be sent unencrypted");

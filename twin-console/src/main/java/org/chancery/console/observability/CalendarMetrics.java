@@ -34,7 +34,11 @@ public class CalendarMetrics implements MeterBinder {
         });
     }
 
-    private void bind(MeterRegistry registry, BusinessCalendar calendar, String status, Predicate<BusinessCalendar.Excerpt> filter) {
+    private void bind(
+            MeterRegistry registry,
+            BusinessCalendar calendar,
+            String status,
+            Predicate<BusinessCalendar.Excerpt> filter) {
         Set<Integer> years = calendar.years().values().stream()
                 .filter(filter)
                 .flatMap(year -> year.years().keySet().stream())

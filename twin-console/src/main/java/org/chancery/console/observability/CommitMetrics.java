@@ -35,7 +35,8 @@ class CommitMetrics implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         Timer total = timer("chancery.commit", "Commit latency, from the call until the change is visible", registry);
-        Timer quorum = timer("chancery.commit.quorum", "Part of the commit latency spent waiting for the ledger's quorum", registry);
+        Timer quorum = timer(
+                "chancery.commit.quorum", "Part of the commit latency spent waiting for the ledger's quorum", registry);
         REASONS.forEach(reason -> rejectionCounter(reason, registry));
         engine.onCommit(commit -> record(commit, total, quorum, registry));
     }

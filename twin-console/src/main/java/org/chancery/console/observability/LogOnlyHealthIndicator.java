@@ -1,8 +1,8 @@
 package org.chancery.console.observability;
 
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.ledger.Ledger;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.Ledger;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.i18n.LocaleContextHolder;

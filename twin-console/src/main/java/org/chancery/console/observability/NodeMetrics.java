@@ -9,15 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.NodeWorkload;
 
 /** A node's metrics for one shard: its role, its replication progress and its workload. */
 class NodeMetrics implements MeterBinder {
 
-    private static final Set<EngineAvailability> LEADER_STATES = EnumSet.of(EngineAvailability.OPEN, EngineAvailability.NO_PERSON_KEYS);
+    private static final Set<EngineAvailability> LEADER_STATES =
+            EnumSet.of(EngineAvailability.OPEN, EngineAvailability.NO_PERSON_KEYS);
 
     /** One workload query serves all metrics of a scrape. */
     private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -97,7 +98,12 @@ class NodeMetrics implements MeterBinder {
                 "Time since the last full comparison with the ledger, or since start-up",
                 registry,
                 node -> node.integrity().status().sinceLastScan().toMillis() / 1000.0);
-        gauge("chancery.cases.open", "", "Cases that have not ended", registry, node -> cachedWorkload(NodeWorkload::openCases));
+        gauge(
+                "chancery.cases.open",
+                "",
+                "Cases that have not ended",
+                registry,
+                node -> cachedWorkload(NodeWorkload::openCases));
         gauge(
                 "chancery.jobs.due",
                 "",
@@ -113,7 +119,8 @@ class NodeMetrics implements MeterBinder {
     }
 
     /** @param unit part of the exported name; empty for none */
-    private void gauge(String name, String unit, String description, MeterRegistry registry, ToDoubleFunction<Engine> value) {
+    private void gauge(
+            String name, String unit, String description, MeterRegistry registry, ToDoubleFunction<Engine> value) {
         Gauge.builder(name, engine, value)
                 .description(description)
                 .tags(shard)

@@ -24,7 +24,8 @@ class ShardsHealthIndicator implements HealthIndicator {
     public Health health() {
         List<ShardState> additional =
                 shards.all().stream().skip(1).map(ShardState::of).toList();
-        Health.Builder health = additional.stream().allMatch(ShardState::isWritable) ? Health.up() : Health.outOfService();
+        Health.Builder health =
+                additional.stream().allMatch(ShardState::isWritable) ? Health.up() : Health.outOfService();
         additional.forEach(state -> health.withDetail(state.shard(), state.code()));
         return health.build();
     }

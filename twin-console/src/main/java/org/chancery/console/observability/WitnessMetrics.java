@@ -42,11 +42,18 @@ class WitnessMetrics implements MeterBinder {
             lagGauges("chancery.cosign.lag", "not yet cosigned by this witness", name, this::cosignedSize, registry);
             lagGauges("chancery.conformance.lag", "not yet checked by this witness", name, this::checkedSize, registry);
             gauge("chancery.deviations", "", "Deviations that this witness lists", name, registry, this::deviations);
-            gauge("chancery.split.views", "", "Split views of the log detected by this witness", name, registry, this::splitViews);
+            gauge(
+                    "chancery.split.views",
+                    "",
+                    "Split views of the log detected by this witness",
+                    name,
+                    registry,
+                    this::splitViews);
         }
     }
 
-    private void lagGauges(String name, String description, String witness, ToLongFunction<String> reached, MeterRegistry registry) {
+    private void lagGauges(
+            String name, String description, String witness, ToLongFunction<String> reached, MeterRegistry registry) {
         gauge(name, "entries", "Entries " + description, witness, registry, one -> size() - reached.applyAsLong(one));
         gauge(
                 name,

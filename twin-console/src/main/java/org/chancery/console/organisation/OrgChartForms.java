@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.LabelledField;
-import org.chancery.engine.OrganisationService.OrgChart;
+import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.OrganisationService.Department;
 import org.chancery.engine.OrganisationService.Member;
+import org.chancery.engine.OrganisationService.OrgChart;
 import org.chancery.engine.OrganisationService.Position;
-import org.chancery.engine.EngineException.InvalidInput;
 
 /**
  * Creates the forms with which administrators edit the organisation chart. A new department or position has an empty
@@ -32,7 +32,8 @@ record OrgChartForms(OrganisationViewContext context, OrgChart chart, Locale loc
         OrganisationEditForm form = newForm("department", isNew ? t("duties.department.add") : department.name());
         LabelledField code = codeField(form, department.code());
         LabelledField name = form.addTextField("name", t("duties.name.hint"), department.name());
-        LabelledField codes = form.addTextField("jurisdictions", t("duties.department.hint"), joinCodes(department.jurisdictions()));
+        LabelledField codes =
+                form.addTextField("jurisdictions", t("duties.department.hint"), joinCodes(department.jurisdictions()));
         form.addSubmitButton(t("duties.save"), () -> {
             rejectDuplicateCode(isNew
                     && chart.departments().stream().anyMatch(one -> one.code().equals(code.value())));
@@ -69,7 +70,8 @@ record OrgChartForms(OrganisationViewContext context, OrgChart chart, Locale loc
                 names::get,
                 position.department());
         LabelledField groups = form.addTextField("groups", t("duties.groups.hint"), joinCodes(position.groups()));
-        LabelledField codes = form.addTextField("jurisdictions", t("duties.position.hint"), joinCodes(position.jurisdictions()));
+        LabelledField codes =
+                form.addTextField("jurisdictions", t("duties.position.hint"), joinCodes(position.jurisdictions()));
         form.addSubmitButton(t("duties.save"), () -> {
             rejectDuplicateCode(isNew
                     && chart.positions().stream().anyMatch(one -> one.code().equals(code.value())));

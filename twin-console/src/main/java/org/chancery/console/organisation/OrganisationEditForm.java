@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 
@@ -46,7 +46,8 @@ class OrganisationEditForm extends HtmlContainer {
         return addField(name, LabelledField.textInput(id + "-" + name, label(name), hint), value);
     }
 
-    LabelledField addSelect(String name, String placeholder, List<String> values, UnaryOperator<String> labels, String value) {
+    LabelledField addSelect(
+            String name, String placeholder, List<String> values, UnaryOperator<String> labels, String value) {
         LabelledField field = LabelledField.select(id + "-" + name, label(name), placeholder, values, labels);
         field.inputElement()
                 .getChildren()
@@ -67,7 +68,8 @@ class OrganisationEditForm extends HtmlContainer {
 
     /** Splits a field's value into codes at any common separator. */
     static Set<String> parseCodes(LabelledField field) {
-        return SEPARATOR.splitAsStream(field.value())
+        return SEPARATOR
+                .splitAsStream(field.value())
                 .filter(code -> !code.isEmpty())
                 .collect(Collectors.toSet());
     }

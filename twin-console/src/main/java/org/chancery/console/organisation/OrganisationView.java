@@ -23,15 +23,15 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.OrganisationService.OrgChart;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.OrganisationService.Department;
 import org.chancery.engine.OrganisationService.Member;
+import org.chancery.engine.OrganisationService.OrgChart;
 import org.chancery.engine.OrganisationService.Position;
-import org.chancery.engine.EngineException;
 
 /** Shows the departments, positions and staff of the organisation in the URL. Administrators can edit them. */
 @Route("organisation")
@@ -107,7 +107,8 @@ public class OrganisationView extends AbstractConsoleView implements BeforeEnter
         nav.addClassName("organisations");
         nav.setAriaLabel(t("duties.organisations"));
         for (String code : organisations) {
-            String url = "organisation?" + QueryParameters.of(ORGANISATION_PARAMETER, code).getQueryString();
+            String url = "organisation?"
+                    + QueryParameters.of(ORGANISATION_PARAMETER, code).getQueryString();
             Anchor link = new Anchor(url, context.organisationName(code, getLocale()));
             link.getElement().setAttribute("aria-current", String.valueOf(code.equals(organisation)));
             nav.add(link);
@@ -118,7 +119,12 @@ public class OrganisationView extends AbstractConsoleView implements BeforeEnter
     private void addDepartments(List<Department> departments) {
         DataTable rows = addSection("duties.departments", departments, "name", "code", "jurisdictions");
         for (Department one : departments) {
-            addRow(rows, one.name(), () -> forms.formFor(one), new Code(one.code()), jurisdictions(one.jurisdictions()));
+            addRow(
+                    rows,
+                    one.name(),
+                    () -> forms.formFor(one),
+                    new Code(one.code()),
+                    jurisdictions(one.jurisdictions()));
         }
         addCreateButton("duties.department.add", () -> forms.formFor(new Department("", organisation, "", Set.of())));
     }
@@ -212,7 +218,8 @@ public class OrganisationView extends AbstractConsoleView implements BeforeEnter
 
     private void onSaved(String message) {
         show();
-        feedback.add(OrganisationEditForm.withFocus(new MessageBanner(MessageBanner.Kind.DONE, message, t("duties.recorded"))));
+        feedback.add(OrganisationEditForm.withFocus(
+                new MessageBanner(MessageBanner.Kind.DONE, message, t("duties.recorded"))));
     }
 
     private static Component groups(Set<String> groups) {

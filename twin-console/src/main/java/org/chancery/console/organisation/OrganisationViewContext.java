@@ -8,20 +8,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import org.chancery.console.security.DisplayNameResolver;
-import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.OrganisationService;
 
 /** The dependencies of the organisation and substitution views. */
-public record OrganisationViewContext(OrganisationService organisationService, ErrorMessages errors, DisplayNameResolver people, MessageBundles texts) {
+public record OrganisationViewContext(
+        OrganisationService organisationService,
+        ErrorMessages errors,
+        DisplayNameResolver people,
+        MessageBundles texts) {
 
     /**
      * Creates the task panel section that shows substitution and four-eyes restrictions and offers a handover.
      *
      * @param onHandedOver called when the task has been handed over
      */
-    public Component handoverPanel(String taskId, OrganisationService.TaskPermissions handling, Consumer<MessageBanner> onHandedOver) {
+    public Component handoverPanel(
+            String taskId, OrganisationService.TaskPermissions handling, Consumer<MessageBanner> onHandedOver) {
         return new TaskHandoverPanel(this, taskId, handling, onHandedOver);
     }
 

@@ -47,7 +47,8 @@ public final class StaffSynchronizer implements AutoCloseable {
         try {
             Set<Actor> current = Set.copyOf(accounts.get());
             enrolled.retainAll(current);
-            List<Actor> changed = current.stream().filter(one -> !enrolled.contains(one)).toList();
+            List<Actor> changed =
+                    current.stream().filter(one -> !enrolled.contains(one)).toList();
             for (int from = 0; from < changed.size(); from += BATCH_SIZE) {
                 List<Actor> batch = changed.subList(from, Math.min(from + BATCH_SIZE, changed.size()));
                 enrol.accept(batch);

@@ -11,11 +11,11 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.HtmlCheckboxGroup;
-import org.chancery.engine.OrganisationService.SubstitutionTerms;
-import org.chancery.engine.OrganisationService.Member;
+import org.chancery.console.shell.LabelledField;
 import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.OrganisationService.Member;
+import org.chancery.engine.OrganisationService.SubstitutionTerms;
 
 /** A form for appointing a substitute for whole days in the office's time zone. */
 class SubstitutionForm extends OrganisationEditForm {
@@ -45,11 +45,16 @@ class SubstitutionForm extends OrganisationEditForm {
                 .toList();
         String choose = getTranslation("duties.choose");
         LabelledField absent = addSelect(
-                "absent", choose, context.sortByName(absentCandidates, getLocale()), labels, absentCandidates.contains(currentPerson) ? currentPerson : "");
+                "absent",
+                choose,
+                context.sortByName(absentCandidates, getLocale()),
+                labels,
+                absentCandidates.contains(currentPerson) ? currentPerson : "");
         LabelledField substitute = addSelect("deputy", choose, substitutes, labels, "");
         LabelledField from = dateField("from", today);
         LabelledField until = dateField("until", today);
-        HtmlCheckboxGroup scope = new HtmlCheckboxGroup(getTranslation("duties.field.services"), List.copyOf(services.keySet()), services::get);
+        HtmlCheckboxGroup scope = new HtmlCheckboxGroup(
+                getTranslation("duties.field.services"), List.copyOf(services.keySet()), services::get);
         add(scope.withHint(getTranslation("duties.services.hint")));
         addSubmitButton(getTranslation("duties.cover.do"), () -> {
             SubstitutionTerms substitution = new SubstitutionTerms(
@@ -68,7 +73,9 @@ class SubstitutionForm extends OrganisationEditForm {
         boolean several = Set.copyOf(staff.values()).size() > 1;
         return person -> several && staff.containsKey(person)
                 ? getTranslation(
-                        "person.of", context.personName(person, getLocale()), context.organisationName(staff.get(person), getLocale()))
+                        "person.of",
+                        context.personName(person, getLocale()),
+                        context.organisationName(staff.get(person), getLocale()))
                 : context.personName(person, getLocale());
     }
 

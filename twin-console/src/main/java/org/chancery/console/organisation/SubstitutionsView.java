@@ -16,21 +16,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.ModelTextCache;
-import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.DateTimeFormats;
-import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.AbstractConsoleView;
-import org.chancery.engine.OrganisationService.SubstitutionTerms;
-import org.chancery.engine.OrganisationService.Substitution;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.OrganisationService.Substitution;
+import org.chancery.engine.OrganisationService.SubstitutionTerms;
 
 /** Lists the substitutions that the user takes part in or manages, and lets the user add them or end them early. */
 @Route("substitutions")
 @RolesAllowed({"CLERK", "SUPERVISOR", "ADMINISTRATOR"})
 public class SubstitutionsView extends AbstractConsoleView {
-
 
     private final transient OrganisationViewContext context;
     private final transient DateTimeFormats time;
@@ -58,7 +57,10 @@ public class SubstitutionsView extends AbstractConsoleView {
         feedback.removeAll();
         body.removeAll();
         try {
-            body.add(table(context.organisationService().substitutions(CurrentUser.actor())), new H2(t("duties.cover")), form());
+            body.add(
+                    table(context.organisationService().substitutions(CurrentUser.actor())),
+                    new H2(t("duties.cover")),
+                    form());
         } catch (EngineException error) {
             feedback.add(context.errors().banner(error, getLocale()));
         }
@@ -146,7 +148,8 @@ public class SubstitutionsView extends AbstractConsoleView {
 
     private void onSaved(String message) {
         refresh();
-        feedback.add(OrganisationEditForm.withFocus(new MessageBanner(MessageBanner.Kind.DONE, message, t("duties.recorded"))));
+        feedback.add(OrganisationEditForm.withFocus(
+                new MessageBanner(MessageBanner.Kind.DONE, message, t("duties.recorded"))));
     }
 
     private String name(String personId) {

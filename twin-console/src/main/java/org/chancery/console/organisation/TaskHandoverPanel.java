@@ -9,20 +9,24 @@ import java.util.function.Consumer;
 import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.engine.OrganisationService.TaskPermissions;
 import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.OrganisationService.TaskPermissions;
 
 /** Shows whom the user substitutes for and whether another person must do the task, and offers to hand it over. */
 class TaskHandoverPanel extends Div {
 
-
     private final transient OrganisationViewContext context;
 
-    TaskHandoverPanel(OrganisationViewContext context, String taskId, TaskPermissions handling, Consumer<MessageBanner> onHandedOver) {
+    TaskHandoverPanel(
+            OrganisationViewContext context,
+            String taskId,
+            TaskPermissions handling,
+            Consumer<MessageBanner> onHandedOver) {
         this.context = context;
         addClassName("handover");
         if (handling.barred()) {
-            add(new MessageBanner(MessageBanner.Kind.NOTE, getTranslation("duties.barred"), getTranslation("duties.barred.text")));
+            add(new MessageBanner(
+                    MessageBanner.Kind.NOTE, getTranslation("duties.barred"), getTranslation("duties.barred.text")));
         } else {
             handling.onBehalfOf()
                     .ifPresent(absent -> add(new MessageBanner(
@@ -31,12 +35,15 @@ class TaskHandoverPanel extends Div {
                             getTranslation("duties.standing-in.text"))));
         }
         if (handling.canDelegate() || handling.canAssign()) {
-            add(handoverForm(taskId, handling.canDelegate() ? "duties.delegate" : "duties.assign", handling, onHandedOver));
+            add(handoverForm(
+                    taskId, handling.canDelegate() ? "duties.delegate" : "duties.assign", handling, onHandedOver));
         }
     }
 
-    private NativeDetails handoverForm(String taskId, String actionKey, TaskPermissions handling, Consumer<MessageBanner> onHandedOver) {
-        List<String> colleagues = context.sortByName(context.organisationService().eligibleAssignees(CurrentUser.actor(), taskId), getLocale());
+    private NativeDetails handoverForm(
+            String taskId, String actionKey, TaskPermissions handling, Consumer<MessageBanner> onHandedOver) {
+        List<String> colleagues = context.sortByName(
+                context.organisationService().eligibleAssignees(CurrentUser.actor(), taskId), getLocale());
         if (colleagues.isEmpty()) {
             return new NativeDetails(getTranslation(actionKey), new Paragraph(getTranslation("duties.no-colleague")));
         }

@@ -9,9 +9,9 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.dom.Element;
 import java.util.Optional;
 import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
@@ -22,7 +22,6 @@ import org.chancery.engine.RatingService.Rating;
 
 /** The section of an ended case's page in which the applicant rates it or sees the rating's outcome. */
 public class ApplicantRatingPanel extends Section {
-
 
     private final transient RatingService ratings;
     private final transient ErrorMessages errors;
@@ -54,7 +53,8 @@ public class ApplicantRatingPanel extends Section {
     }
 
     private ViewState load(String number) {
-        return new ViewState(number, ratings.canRate(CurrentUser.actor(), number), ratings.find(CurrentUser.actor(), number));
+        return new ViewState(
+                number, ratings.canRate(CurrentUser.actor(), number), ratings.find(CurrentUser.actor(), number));
     }
 
     private void show(ViewState now) {
@@ -93,7 +93,8 @@ public class ApplicantRatingPanel extends Section {
                 "rating-comment",
                 getTranslation("rate.comment"),
                 getTranslation("rate.comment.hint", String.valueOf(RatingService.MAX_COMMENT_LENGTH)));
-        LabelledField phone = LabelledField.textInput("rating-phone", getTranslation("rate.phone"), getTranslation("rate.phone.hint"));
+        LabelledField phone = LabelledField.textInput(
+                "rating-phone", getTranslation("rate.phone"), getTranslation("rate.phone.hint"));
         Div more = new Div(comment, phone);
         more.setVisible(false);
         Element grades = new Element("fieldset").setAttribute("class", "grades");
@@ -117,7 +118,9 @@ public class ApplicantRatingPanel extends Section {
     }
 
     private void submit(LabelledField comment, LabelledField phone) {
-        MessageBanner banner = selectedGrade == null ? errorBanner(getTranslation("rate.choose")) : rate(comment.value(), phone.value());
+        MessageBanner banner = selectedGrade == null
+                ? errorBanner(getTranslation("rate.choose"))
+                : rate(comment.value(), phone.value());
         outcome.removeAll();
         outcome.add(banner);
         outcome.getElement().callJsFunction("focus");

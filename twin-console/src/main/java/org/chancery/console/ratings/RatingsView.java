@@ -12,24 +12,23 @@ import com.vaadin.flow.dom.Element;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import java.util.List;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.PublicLayout;
-import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.DataTable;
-import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelService;
-import org.chancery.engine.RatingService.Totals;
 import org.chancery.engine.RatingService.Exclusion;
 import org.chancery.engine.RatingService.Grade;
+import org.chancery.engine.RatingService.Totals;
 
 /** Shows the public rating statistics. They are read once per page load, so that no rating is seen as it arrives. */
 @Route(value = "ratings", layout = PublicLayout.class)
 @AnonymousAllowed
 public class RatingsView extends AbstractConsoleView {
-
 
     public RatingsView(Engine engine, ErrorMessages errors) {
         super("ratings.title");
@@ -78,7 +77,10 @@ public class RatingsView extends AbstractConsoleView {
             share.add(text(percent(given, count.total())));
             rows.addRow(text(t("grade." + grade)), text(String.valueOf(given)), share);
         }
-        rows.addRow(text(t("ratings.sum")), text(String.valueOf(count.total())), text(percent(count.total(), count.total())));
+        rows.addRow(
+                text(t("ratings.sum")),
+                text(String.valueOf(count.total())),
+                text(percent(count.total(), count.total())));
         return rows;
     }
 

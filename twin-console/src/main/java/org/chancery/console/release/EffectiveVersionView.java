@@ -24,20 +24,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ConsoleNavigator;
+import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.DataTable;
-import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelService;
 import org.chancery.engine.ReleaseService;
 import org.chancery.engine.ReleaseService.Period;
 import org.chancery.engine.ReleaseService.Proof;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelService;
 import org.chancery.ledger.Receipt;
 
 /**
@@ -46,7 +46,6 @@ import org.chancery.ledger.Receipt;
 @Route("in-force")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class EffectiveVersionView extends AbstractConsoleView implements BeforeEnterObserver {
-
 
     private final transient WorkbenchContext context;
     private final transient Clock clock;
@@ -82,17 +81,20 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
             content.add(new Paragraph(t("models.none")));
             return;
         }
-        String service = parameters.getSingleParameter("service")
+        String service = parameters
+                .getSingleParameter("service")
                 .filter(services::containsKey)
                 .orElse(services.keySet().iterator().next());
-        String at = parameters.getSingleParameter("at")
+        String at = parameters
+                .getSingleParameter("at")
                 .orElse(context.time().toLocalDate(clock.instant()).toString());
         Optional<Instant> instant = QueryTimeParser.parse(at, context.time().zone(), clock.instant());
         content.add(queryForm(services, service, instant.map(context.time()::toLocalDate)));
         try {
             content.add(instant.flatMap(when -> context.workbench().releases().proveActiveVersion(service, when))
                     .map(proof -> proofSection(proof, instant.orElseThrow()))
-                    .orElseGet(() -> new MessageBanner(MessageBanner.Kind.NOTE, t("in-force.none"), t("in-force.none.text"))));
+                    .orElseGet(() ->
+                            new MessageBanner(MessageBanner.Kind.NOTE, t("in-force.none"), t("in-force.none.text"))));
         } catch (EngineException error) {
             content.add(context.errors().banner(error, getLocale()));
         }
@@ -113,8 +115,8 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
         LabelledField day = LabelledField.textInput("in-force-day", t("enact.day"), "");
         day.inputElement().setAttribute("type", "date");
         shown.map(LocalDate::toString).ifPresent(day::setValue);
-        NativeButton submit =
-                new NativeButton(t("in-force.ask"), click -> ConsoleNavigator.navigate(url(choice.value(), day.value())));
+        NativeButton submit = new NativeButton(
+                t("in-force.ask"), click -> ConsoleNavigator.navigate(url(choice.value(), day.value())));
         submit.setId("in-force-ask");
         submit.addClassNames("action", "primary");
         Div form = new Div(serviceField, day, submit);
@@ -133,11 +135,14 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
                 .addItem(t("in-force.until"), formatEnd(period))
                 .addItem(t("enact.ground"), reason(period));
         period.release()
-                .ifPresent(release -> details.addItem(t("enact.step.PROPOSED"), formatter.receiptLink(release.proposal()))
-                        .addItem(t("enact.step.APPROVED"), formatter.receiptLink(release.approval())));
-        details.addItem(t("models.deployed"), formatter.receiptLink(proof.deployment().map(Receipt::index)));
+                .ifPresent(
+                        release -> details.addItem(t("enact.step.PROPOSED"), formatter.receiptLink(release.proposal()))
+                                .addItem(t("enact.step.APPROVED"), formatter.receiptLink(release.approval())));
+        details.addItem(
+                t("models.deployed"), formatter.receiptLink(proof.deployment().map(Receipt::index)));
         proof.successor()
-                .ifPresent(next -> details.addItem(t("in-force.replaced"), formatter.receiptLink(Optional.of(next.index()))));
+                .ifPresent(next ->
+                        details.addItem(t("in-force.replaced"), formatter.receiptLink(Optional.of(next.index()))));
         DataTable files = new DataTable(t("in-force.files"), List.of(t("in-force.file"), t("models.hash")));
         proof.files().forEach((name, hash) -> files.addRow(new Code(name), new Code(hash)));
         String key = period.version().service();
@@ -148,7 +153,8 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
                                         .getQueryString(),
                         "",
                         t("in-force.download")),
-                ReleaseFormatter.downloadLink("api/services/" + key + "/in-force?at=" + at, key + ".json", t("in-force.json")));
+                ReleaseFormatter.downloadLink(
+                        "api/services/" + key + "/in-force?at=" + at, key + ".json", t("in-force.json")));
         downloads.addClassName("in-force-downloads");
         Section section = new Section(
                 new H2(t(
@@ -179,7 +185,9 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
     }
 
     private String formatEnd(Period period) {
-        return period.until().map(at -> context.time().dateTimeWithSeconds(at, getLocale())).orElseGet(() -> t("in-force.still"));
+        return period.until()
+                .map(at -> context.time().dateTimeWithSeconds(at, getLocale()))
+                .orElseGet(() -> t("in-force.still"));
     }
 
     private String reason(Period period) {

@@ -7,10 +7,10 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import org.chancery.console.checks.CheckResultList;
 import org.chancery.console.scenarios.ScenarioSummaryPanel;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.DraftSession;
-import org.chancery.engine.ModelCheckService.Result;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelCheckService.Result;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService.Report;
 
@@ -19,7 +19,6 @@ import org.chancery.engine.ScenarioService.Report;
  * runs on request in the background.
  */
 class EvidenceDetailsPanel extends Div {
-
 
     private final transient WorkbenchContext context;
     private final transient DraftSession draft;
@@ -62,7 +61,8 @@ class EvidenceDetailsPanel extends Div {
             Report report = context.workbench().scenarios().run(draft.actor(), files);
             return () -> results.add(new ScenarioSummaryPanel(report), new CheckResultList(context, draft, result));
         } catch (RuntimeException e) {
-            EngineException error = e instanceof EngineException engineError ? engineError : new EngineException.Failed("checks", e);
+            EngineException error =
+                    e instanceof EngineException engineError ? engineError : new EngineException.Failed("checks", e);
             return () -> results.add(context.errors().banner(error, getLocale()));
         }
     }

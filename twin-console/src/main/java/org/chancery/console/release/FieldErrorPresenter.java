@@ -18,7 +18,8 @@ record FieldErrorPresenter(WorkbenchContext context, Map<String, LabelledField> 
         try {
             action.run();
         } catch (EngineException.InvalidInput invalid) {
-            for (EngineException.InvalidInput.Problem problem : invalid.problems().reversed()) {
+            for (EngineException.InvalidInput.Problem problem :
+                    invalid.problems().reversed()) {
                 LabelledField field = fields.get(problem.field());
                 showError(
                         field,
@@ -34,7 +35,10 @@ record FieldErrorPresenter(WorkbenchContext context, Map<String, LabelledField> 
 
     private static void clear(LabelledField field) {
         field.inputElement().removeAttribute("aria-invalid").removeAttribute("aria-errormessage");
-        field.getChildren().filter(child -> child.hasClassName(CSS_CLASS)).toList().forEach(field::remove);
+        field.getChildren()
+                .filter(child -> child.hasClassName(CSS_CLASS))
+                .toList()
+                .forEach(field::remove);
     }
 
     private static void showError(LabelledField field, String text) {

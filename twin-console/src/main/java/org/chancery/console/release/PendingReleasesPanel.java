@@ -10,18 +10,17 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.ConsoleNavigator;
-import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.DataTable;
-import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.workbench.DraftTab;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ReleaseService.Release;
-import org.chancery.engine.ReleaseService.BundledService;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ReleaseService.BundledService;
+import org.chancery.engine.ReleaseService.Release;
 
 /** Lists releases awaiting approval or their date, and bundled service updates awaiting an analyst. Hidden if empty. */
 public class PendingReleasesPanel extends Section {
-
 
     private final transient WorkbenchContext context;
     private final transient Actor actor = CurrentUser.actor();
@@ -87,7 +86,9 @@ public class PendingReleasesPanel extends Section {
     private MessageBanner bundledUpdateBanner(BundledService bundled) {
         String service = context.serviceTitle(bundled.service(), getLocale());
         MessageBanner banner = new MessageBanner(
-                MessageBanner.Kind.NOTE, getTranslation("enact.shipped", service), getTranslation("enact.shipped.text"));
+                MessageBanner.Kind.NOTE,
+                getTranslation("enact.shipped", service),
+                getTranslation("enact.shipped.text"));
         if (WorkbenchContext.canEdit(actor)) {
             NativeButton button =
                     new NativeButton(getTranslation("enact.shipped.begin"), click -> createDraft(bundled, banner));

@@ -14,7 +14,6 @@ import org.chancery.engine.ReleaseService.DeniedAttempt;
 /** Lists the rejected attempts to change an active model. */
 class RejectedDeploymentsPanel extends Section {
 
-
     RejectedDeploymentsPanel(WorkbenchContext context, Actor user) {
         setId("refused-attempts");
         add(new H2(getTranslation("attempts.title")), ReleaseFormatter.muted(getTranslation("attempts.lead")));

@@ -10,19 +10,19 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.DataTable;
-import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.DraftService;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.ReleaseService;
-import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.Progress;
+import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.ReleaseService.Step;
-import org.chancery.engine.EngineException;
 
 /** Lets users propose, approve or return a draft, and shows its release history. */
 @Route("workbench/approval")
@@ -56,7 +56,11 @@ public class ReleaseApprovalView extends AbstractDraftView {
             content.add(new ReleaseProposalPanel(context, draft, newest.get(), viewState.progress(), this::execute));
         } else if (draft.draft().state() == DraftService.State.OPEN && WorkbenchContext.canEdit(draft.actor())) {
             content.add(new ReleaseProposalForm(
-                    context, draft, context.time().toLocalDate(clock.instant()), newest.map(Release::terms), this::execute));
+                    context,
+                    draft,
+                    context.time().toLocalDate(clock.instant()),
+                    newest.map(Release::terms),
+                    this::execute));
         } else if (newest.isEmpty()) {
             content.add(new MessageBanner(MessageBanner.Kind.NOTE, t("enact.none"), ""));
         }

@@ -13,7 +13,6 @@ import org.chancery.engine.ReleaseService.Evidence;
 /** Summarises the evidence for a revision, with links to the full results. */
 class ReleaseEvidenceList extends UnorderedList {
 
-
     private enum Verdict {
         GOOD,
         MIND,

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.Blocker;
+import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.ReleaseService.Step;
 import org.chancery.engine.ReleaseService.Terms;
@@ -61,7 +61,9 @@ record ReleaseFormatter(WorkbenchContext context, Locale locale) {
 
     Component receiptLink(Optional<Long> leaf) {
         return leaf.<Component>map(index -> downloadLink(
-                        "api/receipts/" + index, index + ".receipt", message("enact.receipt.of", String.valueOf(index))))
+                        "api/receipts/" + index,
+                        index + ".receipt",
+                        message("enact.receipt.of", String.valueOf(index))))
                 .orElseGet(() -> new Span("–"));
     }
 

@@ -12,17 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.DataTable;
-import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.workbench.DraftSession;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ProcessAdminService.Mapping;
 
 /** Shows how a migration would map the steps at which cases are or can be waiting. */
 class ReleaseMappingTable extends Div {
-
 
     private final transient WorkbenchContext context;
     private final transient DraftSession draft;
@@ -32,7 +31,12 @@ class ReleaseMappingTable extends Div {
     private final transient Map<String, String> before;
     private final transient Map<String, String> after;
 
-    ReleaseMappingTable(WorkbenchContext context, DraftSession draft, ModelRevisionRef.DraftRevision revision, Map<String, String> initial, boolean editable) {
+    ReleaseMappingTable(
+            WorkbenchContext context,
+            DraftSession draft,
+            ModelRevisionRef.DraftRevision revision,
+            Map<String, String> initial,
+            boolean editable) {
         this.context = context;
         this.draft = draft;
         this.revision = revision;
@@ -40,7 +44,9 @@ class ReleaseMappingTable extends Div {
         this.overrides = new HashMap<>(initial);
         this.after = draft.texts(getLocale());
         this.before = context.engine().models().versions().stream()
-                .filter(one -> draft.draft().base().equals(Optional.of(new ModelRevisionRef.DeployedVersion(one.key(), one.version()))))
+                .filter(one -> draft.draft()
+                        .base()
+                        .equals(Optional.of(new ModelRevisionRef.DeployedVersion(one.key(), one.version()))))
                 .findFirst()
                 .map(base -> context.models().get(base.definitionId(), getLocale()))
                 .orElse(Map.of());

@@ -21,13 +21,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.DraftSession;
-import org.chancery.engine.ReleaseService.Evidence;
+import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.ReleaseService.Blocker;
+import org.chancery.engine.ReleaseService.Evidence;
 import org.chancery.engine.ReleaseService.MigrationPolicy;
 import org.chancery.engine.ReleaseService.Terms;
-import org.chancery.engine.EngineException;
 
 /** A form for the terms of a release proposal. The evidence is collected in the background. */
 class ReleaseProposalForm extends Div {
@@ -53,7 +53,12 @@ class ReleaseProposalForm extends Div {
      * @param earlier the terms of an earlier, unsuccessful proposal of this draft
      * @param executor runs an action and shows its result
      */
-    ReleaseProposalForm(WorkbenchContext context, DraftSession draft, LocalDate today, Optional<Terms> earlier, Consumer<Runnable> executor) {
+    ReleaseProposalForm(
+            WorkbenchContext context,
+            DraftSession draft,
+            LocalDate today,
+            Optional<Terms> earlier,
+            Consumer<Runnable> executor) {
         this.context = context;
         this.draft = draft;
         this.executor = executor;
@@ -146,15 +151,16 @@ class ReleaseProposalForm extends Div {
 
     private Runnable collectEvidence() {
         try {
-            Evidence collected =
-                    context.workbench().collectEvidence(draft.actor(), draft.draft().latestRevision());
+            Evidence collected = context.workbench()
+                    .collectEvidence(draft.actor(), draft.draft().latestRevision());
             List<Blocker> obstacles = context.workbench().releases().proposalBlockers(draft.actor(), collected);
             return () -> show(collected, obstacles);
         } catch (RuntimeException e) {
             EngineException error =
                     e instanceof EngineException engineError ? engineError : new EngineException.Failed("evidence", e);
             return () -> {
-                NativeButton retry = new NativeButton(getTranslation("enact.again"), click -> startCollecting(UI.getCurrent()));
+                NativeButton retry =
+                        new NativeButton(getTranslation("enact.again"), click -> startCollecting(UI.getCurrent()));
                 retry.addClassName("action");
                 evidenceArea.add(context.errors().banner(error, getLocale()), retry);
             };
@@ -167,7 +173,8 @@ class ReleaseProposalForm extends Div {
             ReleaseFormatter formatter = new ReleaseFormatter(context, getLocale());
             UnorderedList list = new UnorderedList();
             obstacles.forEach(obstacle -> list.add(new ListItem(formatter.obstacle(obstacle))));
-            MessageBanner missing = new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("enact.missing"), "", list);
+            MessageBanner missing =
+                    new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("enact.missing"), "", list);
             missing.setId("enactment-obstacles");
             evidenceArea.add(missing);
         }
@@ -177,8 +184,8 @@ class ReleaseProposalForm extends Div {
 
     private void propose() {
         new FieldErrorPresenter(context, Map.of("ground", reason, "effective", effective, "cutOver", cutOver))
-                .run(() ->
-                        executor.accept(() -> context.workbench().releases().propose(draft.actor(), terms(), evidence)));
+                .run(() -> executor.accept(
+                        () -> context.workbench().releases().propose(draft.actor(), terms(), evidence)));
     }
 
     private Terms terms() {

@@ -21,18 +21,18 @@ import org.chancery.console.modeldiff.ModelChangeList;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ModelDiffService;
-import org.chancery.engine.ReleaseService;
-import org.chancery.engine.ReleaseService.Release;
-import org.chancery.engine.ReleaseService.Blocker;
-import org.chancery.engine.ReleaseService.Progress;
-import org.chancery.engine.ReleaseService.MigrationPolicy;
-import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ReleaseService;
+import org.chancery.engine.ReleaseService.Blocker;
+import org.chancery.engine.ReleaseService.MigrationPolicy;
+import org.chancery.engine.ReleaseService.Progress;
+import org.chancery.engine.ReleaseService.Release;
+import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.WorkbenchServices;
 
 /** Shows a release proposal, its evidence and the actions available to the user. */
@@ -48,7 +48,11 @@ class ReleaseProposalPanel extends Div {
 
     /** @param executor runs an action and shows its result */
     ReleaseProposalPanel(
-            WorkbenchContext context, DraftSession draft, Release release, Optional<Progress> progress, Consumer<Runnable> executor) {
+            WorkbenchContext context,
+            DraftSession draft,
+            Release release,
+            Optional<Progress> progress,
+            Consumer<Runnable> executor) {
         this.context = context;
         this.draft = draft;
         this.release = release;
@@ -68,8 +72,7 @@ class ReleaseProposalPanel extends Div {
                 && draft.draft().latestRevision().equals(release.evidence().revision())) {
             add(new EvidenceDetailsPanel(context, draft));
         }
-        release
-                .evidence()
+        release.evidence()
                 .backtest()
                 .ifPresent(run -> add(new H2(getTranslation("workbench.tab.backtest")), new BacktestSummaryPanel(run)));
         if (release.terms().rule() != MigrationPolicy.KEEP) {
@@ -106,8 +109,7 @@ class ReleaseProposalPanel extends Div {
                 .addItem(
                         getTranslation("enact.hash"),
                         new Code(release.evidence().files()));
-        release
-                .version()
+        release.version()
                 .ifPresent(version -> details.addItem(
                         getTranslation("enact.proof"),
                         new Anchor(EffectiveVersionView.url(version.service()), getTranslation("in-force.title"))));
@@ -116,8 +118,7 @@ class ReleaseProposalPanel extends Div {
 
     private Component scenarios() {
         UnorderedList list = new UnorderedList();
-        new TreeSet<>(release.evidence().scenarios().keySet())
-                .forEach(file -> list.add(new ListItem(new Code(file))));
+        new TreeSet<>(release.evidence().scenarios().keySet()).forEach(file -> list.add(new ListItem(new Code(file))));
         return new NativeDetails(getTranslation("enact.scenarios.passed"), list);
     }
 
@@ -138,7 +139,9 @@ class ReleaseProposalPanel extends Div {
     private Component migrationBanner(Progress progress) {
         boolean finished = progress.done() + progress.failed() == progress.total();
         MessageBanner banner = new MessageBanner(
-                progress.failed() > 0 ? MessageBanner.Kind.PROBLEM : finished ? MessageBanner.Kind.DONE : MessageBanner.Kind.NOTE,
+                progress.failed() > 0
+                        ? MessageBanner.Kind.PROBLEM
+                        : finished ? MessageBanner.Kind.DONE : MessageBanner.Kind.NOTE,
                 getTranslation("enact.migrated", progress.done(), progress.total(), progress.failed()),
                 getTranslation("enact.migrated.text"));
         banner.setId("enactment-progress");
@@ -170,7 +173,8 @@ class ReleaseProposalPanel extends Div {
             actions.add(new Paragraph(actionButton(
                     "enactment-withdraw", getTranslation("enact.withdraw"), () -> releases.withdraw(actor, id))));
         }
-        if (obstacle.filter(explanation -> explanation.code().equals("enactment.same-person")).isEmpty()) {
+        if (obstacle.filter(explanation -> explanation.code().equals("enactment.same-person"))
+                .isEmpty()) {
             actions.add(actionWithReason(
                     "enactment-return",
                     getTranslation("enact.return"),

@@ -19,16 +19,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.ModelService.Version;
 import org.chancery.engine.StatisticsService.Period;
 
 /** Base class for report views: rows of filters, all stored in the URL, above the resulting statistics. */
 abstract class AbstractReportView extends AbstractConsoleView implements BeforeEnterObserver {
-
 
     final transient DateTimeFormats time;
     final transient StatisticsFormatter formatter = new StatisticsFormatter(getLocale());
@@ -145,7 +144,10 @@ abstract class AbstractReportView extends AbstractConsoleView implements BeforeE
     }
 
     String periodMessage(Period period) {
-        return t("figures.counted", time.dateTime(period.from(), getLocale()), time.dateTimeWithSeconds(period.until(), getLocale()));
+        return t(
+                "figures.counted",
+                time.dateTime(period.from(), getLocale()),
+                time.dateTimeWithSeconds(period.until(), getLocale()));
     }
 
     /** Returns the query parameters of an export for this version and range. */

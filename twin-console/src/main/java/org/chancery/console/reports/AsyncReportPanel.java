@@ -20,7 +20,6 @@ import org.chancery.engine.EngineException;
  */
 class AsyncReportPanel extends Div {
 
-
     private static final long PROGRESS_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
     /** Receives a query's progress. */
@@ -67,8 +66,9 @@ class AsyncReportPanel extends Div {
                 T data = query.apply(progressListener(ui, progress, request));
                 return () -> showResult(doneMessage, view.apply(data));
             } catch (RuntimeException e) {
-                EngineException error =
-                        e instanceof EngineException engineError ? engineError : new EngineException.Failed("figures", e);
+                EngineException error = e instanceof EngineException engineError
+                        ? engineError
+                        : new EngineException.Failed("figures", e);
                 return () -> showResult("", errors.banner(error, getLocale()));
             }
         };
@@ -83,8 +83,8 @@ class AsyncReportPanel extends Div {
             if (System.nanoTime() - reported.get() > PROGRESS_INTERVAL_NANOS) {
                 reported.set(System.nanoTime());
                 try {
-                    ui.access(
-                            () -> bar.getElement().setAttribute("max", "" + total).setAttribute("value", "" + done));
+                    ui.access(() ->
+                            bar.getElement().setAttribute("max", "" + total).setAttribute("value", "" + done));
                 } catch (UIDetachedException closed) {
                     return false;
                 }

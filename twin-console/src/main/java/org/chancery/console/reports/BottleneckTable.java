@@ -14,7 +14,6 @@ import org.chancery.engine.ProcessMiningService.Bottleneck;
 /** Shows where cases spend their time, starting with the step that delays them most. */
 class BottleneckTable extends Div {
 
-
     private final transient StatisticsFormatter formatter = new StatisticsFormatter(getLocale());
 
     BottleneckTable(Analysis analysis, Function<Step, String> names) {
@@ -41,8 +40,14 @@ class BottleneckTable extends Div {
                                     analysis.totalTime().toMillis()),
                             new Span(formatter.percentage(
                                     one.criticalCases(), analysis.durations().count())),
-                            new Span(one.step().kind() == Kind.TASK ? mean(one.waiting(), one) : StatisticsFormatter.NONE),
-                            new Span(one.step().kind() == Kind.EVENT ? StatisticsFormatter.NONE : mean(one.working(), one)),
+                            new Span(
+                                    one.step().kind() == Kind.TASK
+                                            ? mean(one.waiting(), one)
+                                            : StatisticsFormatter.NONE),
+                            new Span(
+                                    one.step().kind() == Kind.EVENT
+                                            ? StatisticsFormatter.NONE
+                                            : mean(one.working(), one)),
                             HeatMapPanel.durationBadge(one.status(), median),
                             new Span(formatter.duration(one.step().target())),
                             new Span(rework(one)))

@@ -8,7 +8,6 @@ import org.chancery.engine.StatisticsService.ClosedCases;
 /** A column chart of closed cases over time, with late ones hatched on top. An adjacent table has the same data. */
 class ClosedCasesChart extends Div {
 
-
     record Column(String name, ClosedCases closed) {}
 
     ClosedCasesChart(List<Column> columns) {

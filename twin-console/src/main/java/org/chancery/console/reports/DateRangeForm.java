@@ -5,12 +5,11 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import java.time.Instant;
 import java.util.function.Consumer;
-import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.LabelledField;
 
 /** A form for choosing a custom period by its first and last day. */
 class DateRangeForm extends Div {
-
 
     DateRangeForm(ReportRange initial, DateTimeFormats time, Consumer<ReportRange> onSelect) {
         addClassName("figure-days");

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.chancery.console.diagram.BpmnViewer.Highlight;
 import org.chancery.console.diagram.BpmnViewer.Note;
 import org.chancery.engine.StatisticsService.CurrentLoad;
-import org.chancery.engine.StatisticsService.TargetStatus;
 import org.chancery.engine.StatisticsService.Step;
+import org.chancery.engine.StatisticsService.TargetStatus;
 
 /** The metric that a heat map shows. */
 enum HeatMapMode {
@@ -45,9 +45,10 @@ enum HeatMapMode {
     }
 
     private static Highlight duration(Step step, StatisticsFormatter formatter) {
-        Note note = statusNote(step.status(), formatter.duration(step.completed().percentile(50)));
-        boolean visible =
-                step.completed().count() > 0 && (step.activity() || step.target().isPresent());
+        Note note =
+                statusNote(step.status(), formatter.duration(step.completed().percentile(50)));
+        boolean visible = step.completed().count() > 0
+                && (step.activity() || step.target().isPresent());
         return new Highlight(step.element(), note.tone(), visible ? List.of(note) : List.of());
     }
 

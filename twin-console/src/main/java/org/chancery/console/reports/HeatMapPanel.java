@@ -7,12 +7,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.diagram.BpmnViewer.Note;
-import org.chancery.engine.StatisticsService.TargetStatus;
 import org.chancery.engine.StatisticsService.Step;
+import org.chancery.engine.StatisticsService.TargetStatus;
 
 /** A diagram with statistics on its steps, and a legend. */
 class HeatMapPanel extends Div {
-
 
     /** @param texts the model's texts */
     HeatMapPanel(String xml, Map<String, String> texts, HeatMapMode mode, List<Step> steps) {
@@ -22,7 +21,11 @@ class HeatMapPanel extends Div {
         legend(mode).forEach(note -> legend.add(badge(note)));
         BpmnViewer diagram = new BpmnViewer();
         add(legend, diagram);
-        diagram.show(xml, getTranslation("figures.diagram"), texts, mode.highlights(steps, new StatisticsFormatter(getLocale())));
+        diagram.show(
+                xml,
+                getTranslation("figures.diagram"),
+                texts,
+                mode.highlights(steps, new StatisticsFormatter(getLocale())));
     }
 
     private Stream<Note> legend(HeatMapMode mode) {

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.diagram.BpmnViewer;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
@@ -32,7 +32,6 @@ import org.chancery.engine.StatisticsService.Step;
 @Route("heatmap")
 @RolesAllowed({"SUPERVISOR", "ANALYST", "PROCESS_OPERATOR", "AUDITOR"})
 public class HeatMapView extends AbstractReportView {
-
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;
@@ -61,7 +60,8 @@ public class HeatMapView extends AbstractReportView {
     private void renderVersion(ProcessVersionCatalogue catalogue, Version version) {
         Actor actor = CurrentUser.actor();
         HeatMapMode mode = addModeFilter(actor);
-        Optional<Version> other = mode == HeatMapMode.DURATION ? addComparisonFilter(catalogue, version) : Optional.empty();
+        Optional<Version> other =
+                mode == HeatMapMode.DURATION ? addComparisonFilter(catalogue, version) : Optional.empty();
         ReportRange range = mode == HeatMapMode.NOW
                 ? ReportRange.parse(ReportWindow.MINUTES.code, clock.instant(), time.zone())
                 : addRangeFilter(clock.instant());
@@ -103,7 +103,8 @@ public class HeatMapView extends AbstractReportView {
     }
 
     private HeatMapMode addModeFilter(Actor actor) {
-        HeatMapMode selected = HeatMapMode.fromCode(parameter("show")).orElse(actor.hasRole(Actor.Role.PROCESS_OPERATOR) ? HeatMapMode.NOW : HeatMapMode.DURATION);
+        HeatMapMode selected = HeatMapMode.fromCode(parameter("show"))
+                .orElse(actor.hasRole(Actor.Role.PROCESS_OPERATOR) ? HeatMapMode.NOW : HeatMapMode.DURATION);
         Map<String, String> all = new LinkedHashMap<>();
         Stream.of(HeatMapMode.values()).forEach(mode -> all.put(mode.code(), t("figures.show." + mode)));
         addFilter("show", all, selected.code());
@@ -115,8 +116,9 @@ public class HeatMapView extends AbstractReportView {
             return emptyState(t("figures.no-steps"));
         }
         String definition = version.definitionId();
-        Set<String> marked =
-                mode.highlights(steps, formatter).stream().map(BpmnViewer.Highlight::element).collect(Collectors.toSet());
+        Set<String> marked = mode.highlights(steps, formatter).stream()
+                .map(BpmnViewer.Highlight::element)
+                .collect(Collectors.toSet());
         Div content = new Div();
         if (marked.isEmpty()) {
             content.add(emptyState(t(mode == HeatMapMode.NOW ? "figures.none-waits" : "figures.no-runs")));
@@ -134,7 +136,9 @@ public class HeatMapView extends AbstractReportView {
                     new H2(t("figures.steps.table")),
                     hint(t("figures.about." + mode)),
                     new StepStatisticsTable(
-                            listed, mode, step -> texts.elementName(definition, step.element(), step.name(), getLocale())));
+                            listed,
+                            mode,
+                            step -> texts.elementName(definition, step.element(), step.name(), getLocale())));
         }
         content.add(downloadLink("steps", exportParameters(version, range)));
         return content;

@@ -9,7 +9,6 @@ import java.util.Optional;
 /** A row of key metrics, each with a name and an icon. */
 public class MetricTiles extends UnorderedList {
 
-
     public MetricTiles() {
         addClassName("tiles");
     }
@@ -27,7 +26,8 @@ public class MetricTiles extends UnorderedList {
         label.getElement().setAttribute("data-icon", icon);
         Span valueLabel = new Span(value);
         valueLabel.addClassName("tile-amount");
-        ListItem tile = detailsUrl.map(url -> new ListItem(new Anchor(url, label, valueLabel)))
+        ListItem tile = detailsUrl
+                .map(url -> new ListItem(new Anchor(url, label, valueLabel)))
                 .orElseGet(() -> new ListItem(label, valueLabel));
         tile.addClassName("tone-" + tone);
         add(tile);

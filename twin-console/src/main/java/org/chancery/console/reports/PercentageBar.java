@@ -5,7 +5,6 @@ import com.vaadin.flow.component.html.Span;
 /** Shows a percentage with a proportional bar. */
 class PercentageBar extends Span {
 
-
     PercentageBar(long part, long total) {
         addClassName("share");
         getStyle().set("--share", (total == 0 ? 0 : Math.round(100.0 * part / total)) + "%");

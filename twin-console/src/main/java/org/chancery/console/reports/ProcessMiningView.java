@@ -9,28 +9,27 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Function;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.eventlog.EventLogExport.Format;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.Engine;
+import org.chancery.engine.ModelService.Version;
 import org.chancery.engine.ProcessMiningService;
 import org.chancery.engine.ProcessMiningService.Analysis;
 import org.chancery.engine.ProcessMiningService.Bottleneck;
 import org.chancery.engine.ProcessMiningService.Selection;
-import org.chancery.engine.ModelService.Version;
 import org.chancery.engine.ShardRegistry;
 
 /** Analyses a version's ended cases from the ledger: where they spent time and which paths they took. */
 @Route("insights")
 @RolesAllowed({"SUPERVISOR", "ANALYST", "PROCESS_OPERATOR", "AUDITOR"})
 public class ProcessMiningView extends AbstractReportView {
-
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;
@@ -66,7 +65,9 @@ public class ProcessMiningView extends AbstractReportView {
                     long total = mining.count(actor, selection);
                     return mining.analyse(actor, selection, read -> progress.onProgress(read, total));
                 },
-                analysis -> analysis.variants().isEmpty() ? emptyState(t("insight.none")) : reportContent(version, range, analysis),
+                analysis -> analysis.variants().isEmpty()
+                        ? emptyState(t("insight.none"))
+                        : reportContent(version, range, analysis),
                 periodMessage(range.period()));
     }
 

@@ -18,8 +18,8 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.engine.CaseHistory.Kind;
 import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.ProcessMiningService.Analysis;
-import org.chancery.engine.ProcessMiningService.VariantStep;
 import org.chancery.engine.ProcessMiningService.Variant;
+import org.chancery.engine.ProcessMiningService.VariantStep;
 
 /** Lists the paths that cases took, by their difference from the most frequent, and draws the selected one. */
 class ProcessVariantList extends Div {
@@ -74,7 +74,8 @@ class ProcessVariantList extends Div {
         button.getElement().setAttribute("aria-pressed", "false");
         button.addClassName("action");
         buttons.add(button);
-        Div cell = new Div(button, new Span(index == 0 ? getTranslation("insight.usual") : describeDifference(variant)));
+        Div cell =
+                new Div(button, new Span(index == 0 ? getTranslation("insight.usual") : describeDifference(variant)));
         cell.addClassName("variant");
         rows.addRow(
                 cell,
@@ -97,8 +98,7 @@ class ProcessVariantList extends Div {
 
     /** Lists the first few steps, user tasks first. */
     private String summarize(String key, Stream<VariantStep> steps) {
-        List<String> all = steps.sorted(
-                        Comparator.comparing(one -> one.step().kind()))
+        List<String> all = steps.sorted(Comparator.comparing(one -> one.step().kind()))
                 .map(this::label)
                 .distinct()
                 .toList();

@@ -28,7 +28,9 @@ record ReportRange(String code, Period period) {
                     .plusDays(1)
                     .atStartOfDay(zone)
                     .toInstant();
-            return from.isBefore(until) ? Optional.of(new ReportRange(code, new Period(from, until))) : Optional.empty();
+            return from.isBefore(until)
+                    ? Optional.of(new ReportRange(code, new Period(from, until)))
+                    : Optional.empty();
         } catch (DateTimeParseException noSuchDay) {
             return Optional.empty();
         }

@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
@@ -31,7 +31,6 @@ import org.chancery.engine.StatisticsService.Period;
 @Route("figures")
 @RolesAllowed({"SUPERVISOR", "ANALYST", "PROCESS_OPERATOR", "AUDITOR"})
 public class SlaReportView extends AbstractReportView {
-
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;
@@ -65,7 +64,8 @@ public class SlaReportView extends AbstractReportView {
         report.load(
                 () -> SlaReport.load(engine.backOffice().statistics(), actor, slots),
                 data -> new Div(openSection(data, service), closedSection(data, service, window)),
-                periodMessage(new Period(slots.getFirst().from(), slots.getLast().until())));
+                periodMessage(
+                        new Period(slots.getFirst().from(), slots.getLast().until())));
     }
 
     private Component openSection(SlaReport data, String service) {
@@ -84,7 +84,12 @@ public class SlaReportView extends AbstractReportView {
                         t("figures.open.at-risk"),
                         formatter.count(all.atRisk()),
                         deadlineListUrl("at-risk", service))
-                .addTile("over", "late", t("figures.open.late"), formatter.count(all.late()), deadlineListUrl("late", service))
+                .addTile(
+                        "over",
+                        "late",
+                        t("figures.open.late"),
+                        formatter.count(all.late()),
+                        deadlineListUrl("late", service))
                 .addTile("plain", "pause", t("figures.open.paused"), formatter.count(all.paused()))
                 .addTile("plain", "clock", t("figures.without-limit"), formatter.count(all.withoutLimit())));
         if (service.isEmpty()) {

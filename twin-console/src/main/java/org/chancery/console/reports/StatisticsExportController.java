@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.DurationHistogram;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
@@ -63,8 +63,9 @@ class StatisticsExportController {
         Version version = new ProcessVersionCatalogue(engine.models(), texts, locale)
                 .find(service, model)
                 .orElseThrow(() -> new EngineException.NotFound("model", model));
-        CsvBuilder csv = withHeader("service model_sha256 from until element name standing target_s completed over_target"
-                + " interrupted tokens_now over_target_now incidents_now " + PERCENTILES);
+        CsvBuilder csv =
+                withHeader("service model_sha256 from until element name standing target_s completed over_target"
+                        + " interrupted tokens_now over_target_now incidents_now " + PERCENTILES);
         for (Step step : steps) {
             csv.row(withPercentiles(
                     step.completed(),

@@ -6,7 +6,6 @@ import org.chancery.console.shell.DataTable;
 /** A table with a name and its numbers in each row. On narrow screens it scrolls horizontally, also by keyboard. */
 class StatisticsTable extends DataTable {
 
-
     StatisticsTable(String caption, List<String> columns) {
         super(caption, columns);
         addClassNames("dense", "amounts");

@@ -8,12 +8,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
-import org.chancery.engine.StatisticsService.TargetStatus;
 import org.chancery.engine.StatisticsService.Step;
+import org.chancery.engine.StatisticsService.TargetStatus;
 
 /** Shows a heat map's data as a table, most critical steps first and ties in model order. */
 class StepStatisticsTable extends Div {
-
 
     private final transient StatisticsFormatter formatter = new StatisticsFormatter(getLocale());
 
@@ -69,12 +68,12 @@ class StepStatisticsTable extends Div {
                         Stream.<Component>of(
                                 status == TargetStatus.UNJUDGED
                                         ? new Span(StatisticsFormatter.NONE)
-                                        : HeatMapPanel.badge(
-                                                HeatMapMode.statusNote(status, getTranslation("figures.standing." + status))),
+                                        : HeatMapPanel.badge(HeatMapMode.statusNote(
+                                                status, getTranslation("figures.standing." + status))),
                                 new Span(formatter.duration(step.target()))),
                         Stream.of(50, 90, 99, 100)
-                                .<Component>map(percent ->
-                                        new Span(formatter.duration(step.completed().percentile(percent)))),
+                                .<Component>map(percent -> new Span(
+                                        formatter.duration(step.completed().percentile(percent)))),
                         Stream.of(count(step.completed().count()), countIfTargetSet(step, step.overTarget())))
                 .flatMap(Function.identity());
     }

@@ -16,7 +16,6 @@ import org.chancery.engine.StatisticsService.Step;
 /** Compares the step durations of two versions, each against its own targets. Steps are matched by id. */
 class VersionComparisonTable extends Div {
 
-
     /** @param version the display name */
     record Side(String version, List<Step> steps, Function<Step, String> names) {
 
@@ -69,7 +68,8 @@ class VersionComparisonTable extends Div {
                         .map(one -> HeatMapPanel.durationBadge(one.status(), median))
                         .orElseGet(() -> new Span(median)),
                 new Span(formatter.duration(step.flatMap(Step::target))),
-                new Span(step.map(one -> formatter.count(one.completed().count())).orElse(StatisticsFormatter.NONE)));
+                new Span(step.map(one -> formatter.count(one.completed().count()))
+                        .orElse(StatisticsFormatter.NONE)));
     }
 
     private static Optional<Duration> median(Optional<Step> step) {

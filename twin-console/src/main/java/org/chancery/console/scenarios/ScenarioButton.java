@@ -7,7 +7,6 @@ import com.vaadin.flow.component.html.NativeButton;
 /** A button in the scenario views. */
 final class ScenarioButton extends NativeButton {
 
-
     ScenarioButton(String id, String text, Runnable action) {
         super(text, click -> action.run());
         setId(id);

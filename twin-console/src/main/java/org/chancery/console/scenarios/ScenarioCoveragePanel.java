@@ -16,9 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.diagram.DecisionTableViewer;
 import org.chancery.console.diagram.DecisionTableViewer.Tone;
-import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.engine.DecisionModel;
 import org.chancery.engine.ModelFiles;
@@ -28,7 +28,6 @@ import org.chancery.engine.ScenarioService.Report;
 
 /** Shows the coverage of all scenarios, or of one, on each diagram and decision table. */
 final class ScenarioCoveragePanel extends Section {
-
 
     private final transient Report report;
     private final transient ModelFiles files;

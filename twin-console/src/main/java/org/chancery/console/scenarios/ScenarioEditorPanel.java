@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.DraftSession;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.ScenarioService;
 
 /** Edits one scenario as text, and shows its result and the available phrases. */

@@ -5,14 +5,13 @@ import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Paragraph;
 import java.util.Map;
-import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.ScenarioService.Failure;
 import org.chancery.engine.ScenarioService.Reason;
 
 /** Shows a scenario's failed line with the expected and actual results. */
 final class ScenarioFailureBanner extends MessageBanner {
-
 
     /** @param texts the service's texts */
     ScenarioFailureBanner(Failure failure, ErrorMessages errors, Map<String, String> texts) {

@@ -16,7 +16,6 @@ import org.chancery.engine.ScenarioService;
 /** Lists a draft's scenarios with their results. */
 final class ScenarioList extends Nav {
 
-
     private final transient Map<String, Span> states = new HashMap<>();
 
     ScenarioList(DraftSession draft, String selected) {

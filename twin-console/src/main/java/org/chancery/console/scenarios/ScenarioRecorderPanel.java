@@ -24,25 +24,24 @@ import org.chancery.console.form.FormPanel;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService;
-import org.chancery.engine.ScenarioService.Move;
 import org.chancery.engine.ScenarioService.AvailableAction;
-import org.chancery.engine.ScenarioService.Position;
+import org.chancery.engine.ScenarioService.Move;
 import org.chancery.engine.ScenarioService.Playback;
+import org.chancery.engine.ScenarioService.Position;
 
 /**
  * Records a scenario by running a case manually with the draft's forms. The text is the only state: each step replays
  * all of it, so no engine holds state for this window, and undo restores the previous text.
  */
 final class ScenarioRecorderPanel extends Section {
-
 
     private final transient WorkbenchContext context;
     private final transient Actor actor;
@@ -64,7 +63,12 @@ final class ScenarioRecorderPanel extends Section {
      * @param initialText the text to continue from; empty for a new scenario
      * @param onSave receives the name and the text
      */
-    ScenarioRecorderPanel(WorkbenchContext context, DraftSession draft, String name, String initialText, BiConsumer<String, String> onSave) {
+    ScenarioRecorderPanel(
+            WorkbenchContext context,
+            DraftSession draft,
+            String name,
+            String initialText,
+            BiConsumer<String, String> onSave) {
         this.context = context;
         this.actor = draft.actor();
         this.files = draft.files();
@@ -72,19 +76,22 @@ final class ScenarioRecorderPanel extends Section {
         setId("recorder");
         until = LabelledField.textInput("record-until", getTranslation("scenarios.record.until"), "");
         until.inputElement().setAttribute("type", "datetime-local");
-        toTimer = new ScenarioButton("record-timer", "", () -> currentState().nextTimer().ifPresent(this::waitUntil));
+        toTimer = new ScenarioButton(
+                "record-timer", "", () -> currentState().nextTimer().ifPresent(this::waitUntil));
         back = new ScenarioButton("record-back", getTranslation("scenarios.record.back"), this::undo);
         LabelledField nameField = LabelledField.textInput("record-name", getTranslation("scenarios.name"), "");
         nameField.setValue(name);
         script.setId("record-text");
         script.getElement().setAttribute("tabindex", "0");
         Div clock = ScenarioButton.row(
-                until, new ScenarioButton("record-wait", getTranslation("scenarios.record.wait"), this::waitUntilEnteredTime));
+                until,
+                new ScenarioButton("record-wait", getTranslation("scenarios.record.wait"), this::waitUntilEnteredTime));
         ScenarioButton saveButton = new ScenarioButton(
                 "record-save",
                 getTranslation("scenarios.record.save"),
                 () -> onSave.accept(nameField.value(), currentState().text()));
-        Div side = new Div(new H3(getTranslation("scenarios.record.clock")), details, clock, ScenarioButton.row(toTimer));
+        Div side =
+                new Div(new H3(getTranslation("scenarios.record.clock")), details, clock, ScenarioButton.row(toTimer));
         side.add(
                 new H3(getTranslation("scenarios.record.text")),
                 script,
@@ -166,7 +173,8 @@ final class ScenarioRecorderPanel extends Section {
                     .atZone(context.time().zone())
                     .toInstant());
         } catch (DateTimeParseException incomplete) {
-            showMessage(new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("scenarios.record.no-moment"), ""));
+            showMessage(
+                    new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("scenarios.record.no-moment"), ""));
             feedback.getElement().executeJs("this.focus()");
         }
     }
@@ -181,7 +189,8 @@ final class ScenarioRecorderPanel extends Section {
         back.setEnabled(history.size() > 1);
         script.setText(state.text());
         script.getElement().executeJs("this.scrollTop = this.scrollHeight");
-        until.setValue(LocalDateTime.ofInstant(state.now(), context.time().zone()).toString());
+        until.setValue(
+                LocalDateTime.ofInstant(state.now(), context.time().zone()).toString());
         toTimer.setVisible(state.nextTimer().isPresent());
         state.nextTimer().ifPresent(due -> toTimer.setText(getTranslation("scenarios.record.timer", formatTime(due))));
         KeyValueList list = new KeyValueList().addItem(getTranslation("scenarios.record.now"), formatTime(state.now()));
@@ -196,7 +205,8 @@ final class ScenarioRecorderPanel extends Section {
         CaseService.Summary summary = position.summary();
         list.addItem(getTranslation("case.status"), getTranslation("status." + summary.status()));
         summary.promised().ifPresent(due -> list.addItem(getTranslation("scenarios.record.promised"), formatTime(due)));
-        summary.statutory().ifPresent(due -> list.addItem(getTranslation("scenarios.record.statutory"), formatTime(due)));
+        summary.statutory()
+                .ifPresent(due -> list.addItem(getTranslation("scenarios.record.statutory"), formatTime(due)));
         BpmnViewer diagram = new BpmnViewer();
         diagram.show(
                 position.diagram(),
@@ -212,7 +222,8 @@ final class ScenarioRecorderPanel extends Section {
     private void showActions(int selected) {
         List<AvailableAction> actions = currentState().availableActions();
         actionArea.removeAll();
-        H3 heading = new H3(actions.isEmpty() ? getTranslation("scenarios.record.nothing") : title(actions.get(selected)));
+        H3 heading =
+                new H3(actions.isEmpty() ? getTranslation("scenarios.record.nothing") : title(actions.get(selected)));
         heading.setId("record-doing");
         heading.getElement().setAttribute("tabindex", "-1");
         if (actions.size() > 1) {
@@ -242,7 +253,8 @@ final class ScenarioRecorderPanel extends Section {
                 .setAttribute("aria-label", getTranslation("scenarios.record.open"));
         for (int i = 0; i < actions.size(); i++) {
             int index = i;
-            ScenarioButton choice = new ScenarioButton("record-offer-" + i, title(actions.get(i)), () -> showActions(index));
+            ScenarioButton choice =
+                    new ScenarioButton("record-offer-" + i, title(actions.get(i)), () -> showActions(index));
             choice.getElement()
                     .setAttribute("aria-pressed", String.valueOf(i == selected))
                     .setAttribute("data-step", actions.get(i).target());

@@ -17,7 +17,6 @@ import org.chancery.engine.ScenarioService.Result;
 /** Summarises a scenario report: the pass count, the failed scenarios and the model coverage. */
 public class ScenarioSummaryPanel extends Div {
 
-
     public ScenarioSummaryPanel(Report report) {
         addClassName("scenario-summary");
         List<Result> failed =

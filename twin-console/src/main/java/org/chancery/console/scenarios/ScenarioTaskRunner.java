@@ -22,8 +22,9 @@ final class ScenarioTaskRunner {
                 T result = work.get();
                 access(ui, () -> onSuccess.accept(result));
             } catch (RuntimeException e) {
-                EngineException error =
-                        e instanceof EngineException engineError ? engineError : new EngineException.Failed("scenarios", e);
+                EngineException error = e instanceof EngineException engineError
+                        ? engineError
+                        : new EngineException.Failed("scenarios", e);
                 access(ui, () -> onError.accept(error));
             }
         });

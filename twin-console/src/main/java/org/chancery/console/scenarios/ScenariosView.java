@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService.Report;
@@ -30,7 +30,6 @@ import org.chancery.engine.ScenarioService.Report;
 @Route("workbench/scenarios")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class ScenariosView extends AbstractDraftView {
-
 
     private final transient ScenarioResultCache results = new ScenarioResultCache();
     private final Div progress = new Div();
@@ -77,7 +76,8 @@ public class ScenariosView extends AbstractDraftView {
         if (draft.canEdit()) {
             top.add(new ScenarioButton("record", t("scenarios.record"), () -> navigate("record", "1")));
             LabelledField name = LabelledField.textInput("scenario-name", t("scenarios.add.name"), "");
-            side.add(ScenarioButton.row(name, new ScenarioButton("scenario-add", t("scenarios.add"), () -> createScenario(name.value()))));
+            side.add(ScenarioButton.row(
+                    name, new ScenarioButton("scenario-add", t("scenarios.add"), () -> createScenario(name.value()))));
         }
         Div columns = new Div(side, text.<Component>map(editor -> editor).orElseGet(this::emptyState));
         columns.addClassName("scenario-columns");
@@ -121,7 +121,8 @@ public class ScenariosView extends AbstractDraftView {
         Div actions = ScenarioButton.row(runOne);
         if (draft.canEdit()) {
             if (!results.isShared(file)) {
-                actions.add(new ScenarioButton("record-on", t("scenarios.record.on"), () -> navigate("file", file, "record", "1")));
+                actions.add(new ScenarioButton(
+                        "record-on", t("scenarios.record.on"), () -> navigate("file", file, "record", "1")));
             }
             actions.add(new ScenarioButton("scenario-remove", t("scenarios.remove"), () -> remove(file)));
         }
@@ -156,7 +157,8 @@ public class ScenariosView extends AbstractDraftView {
         String file = name + ModelFiles.SCENARIO;
         boolean taken = scenarioFiles().contains(file) && !replacing.equals(Optional.of(file));
         if (name.isEmpty() || taken) {
-            showMessage(new MessageBanner(MessageBanner.Kind.PROBLEM, t(taken ? "scenarios.name.taken" : "scenarios.name.none"), ""));
+            showMessage(new MessageBanner(
+                    MessageBanner.Kind.PROBLEM, t(taken ? "scenarios.name.taken" : "scenarios.name.none"), ""));
         } else if (save(Map.of(file, content), Set.of())) {
             navigate("file", file);
             return Optional.of(file);
@@ -169,7 +171,9 @@ public class ScenariosView extends AbstractDraftView {
         if (save(Map.of(), Set.of(file))) {
             navigate();
             showMessage(new MessageBanner(
-                    MessageBanner.Kind.DONE, t("scenarios.removed", ScenarioSummaryPanel.name(file)), t("scenarios.removed.back")));
+                    MessageBanner.Kind.DONE,
+                    t("scenarios.removed", ScenarioSummaryPanel.name(file)),
+                    t("scenarios.removed.back")));
         }
     }
 
@@ -204,7 +208,8 @@ public class ScenariosView extends AbstractDraftView {
     /** Runs the open scenario, or all scenarios if the open file is shared by them. */
     private void runOne() {
         if (saveEditorText()) {
-            text.map(ScenarioEditorPanel::file).ifPresent(file -> run(results.isShared(file) ? scenarioFiles() : Set.of(file)));
+            text.map(ScenarioEditorPanel::file)
+                    .ifPresent(file -> run(results.isShared(file) ? scenarioFiles() : Set.of(file)));
         }
     }
 
@@ -219,7 +224,8 @@ public class ScenariosView extends AbstractDraftView {
         bar.getElement().setAttribute("aria-hidden", "true");
         Span label = new Span(t("scenarios.preparing"));
         setRunning(true);
-        progress.add(ScenarioButton.row(bar, label, new ScenarioButton("run-stop", t("scenarios.stop"), () -> keepRunning.set(false))));
+        progress.add(ScenarioButton.row(
+                bar, label, new ScenarioButton("run-stop", t("scenarios.stop"), () -> keepRunning.set(false))));
         results.remove(selected);
         showStates();
         AtomicInteger completed = new AtomicInteger();

@@ -45,7 +45,6 @@ public final class AccountStore {
     /** Thrown if the file cannot be read or parsed. */
     public static final class InvalidFileException extends RuntimeException {
 
-
         private InvalidFileException(Path file, String reason, Throwable cause) {
             super(
                     "The accounts in " + file + " cannot be used: " + reason
@@ -82,7 +81,8 @@ public final class AccountStore {
     Optional<UserAccount> findBySubject(String subject) {
         return subject.isEmpty()
                 ? Optional.empty()
-                : linkedAccounts().filter(account -> account.providerSubject().equals(subject))
+                : linkedAccounts()
+                        .filter(account -> account.providerSubject().equals(subject))
                         .findFirst();
     }
 
@@ -130,7 +130,10 @@ public final class AccountStore {
      */
     public synchronized int eraseNames(Predicate<String> erased) {
         Predicate<UserAccount> needsErasure = account -> !account.names().isEmpty() && erased.test(account.personId());
-        byName.values().stream().filter(needsErasure).map(UserAccount::withoutNames).forEach(this::index);
+        byName.values().stream()
+                .filter(needsErasure)
+                .map(UserAccount::withoutNames)
+                .forEach(this::index);
         if (!Files.exists(file)) {
             return 0;
         }
@@ -174,7 +177,8 @@ public final class AccountStore {
     /** Describes the error and its location without class names. Quotes field names but never values. */
     private static String describeError(JacksonException e) {
         TokenStreamLocation location = e.getLocation();
-        String where = location == null ? "" : "line " + location.getLineNr() + ", column " + location.getColumnNr() + ": ";
+        String where =
+                location == null ? "" : "line " + location.getLineNr() + ", column " + location.getColumnNr() + ": ";
         String field = e instanceof DatabindException bound && !bound.getPath().isEmpty()
                 ? Optional.ofNullable(bound.getPath().getLast().getPropertyName())
                         .orElse("")

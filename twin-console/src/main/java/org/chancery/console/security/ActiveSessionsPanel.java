@@ -11,14 +11,13 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.server.VaadinSession;
 import java.util.List;
 import org.chancery.console.security.LoginSessionRegistry.ActiveLogin;
-import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.LoginService.Outcome;
 
 /** Lists the user's sessions and lets the user end all but the current one. */
 class ActiveSessionsPanel extends Section {
-
 
     private final transient LoginSessionRegistry registry;
     private final transient DateTimeFormats time;
@@ -73,8 +72,8 @@ class ActiveSessionsPanel extends Section {
             return current;
         }
         NativeButton end = button(getTranslation("sessions.end"), () -> end(List.of(session)));
-        end.setAriaLabel(
-                getTranslation("sessions.end.named", time.dateTimeWithSeconds(session.began(), getLocale()), session.network()));
+        end.setAriaLabel(getTranslation(
+                "sessions.end.named", time.dateTimeWithSeconds(session.began(), getLocale()), session.network()));
         return end;
     }
 
@@ -85,12 +84,14 @@ class ActiveSessionsPanel extends Section {
     }
 
     static boolean isCurrent(ActiveLogin session) {
-        return VaadinSession.getCurrent().getSession().getAttribute(LoginTicketFilter.TICKET) instanceof LoginTicket current
+        return VaadinSession.getCurrent().getSession().getAttribute(LoginTicketFilter.TICKET)
+                        instanceof LoginTicket current
                 && current.login().equals(session.login());
     }
 
     private void end(List<ActiveLogin> sessions) {
-        List<ActiveLogin> others = sessions.stream().filter(one -> !isCurrent(one)).toList();
+        List<ActiveLogin> others =
+                sessions.stream().filter(one -> !isCurrent(one)).toList();
         others.forEach(session -> registry.end(session, Outcome.ENDED));
         refresh();
         feedback.removeAll();

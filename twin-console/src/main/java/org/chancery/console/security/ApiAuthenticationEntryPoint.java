@@ -50,7 +50,12 @@ final class ApiAuthenticationEntryPoint implements AuthenticationEntryPoint {
             }
             default -> {
                 response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Chancery\", charset=\"UTF-8\"");
-                writeProblem(request, response, HttpServletResponse.SC_UNAUTHORIZED, "sign-in", message("api.sign-in", request));
+                writeProblem(
+                        request,
+                        response,
+                        HttpServletResponse.SC_UNAUTHORIZED,
+                        "sign-in",
+                        message("api.sign-in", request));
             }
         }
     }
@@ -59,7 +64,8 @@ final class ApiAuthenticationEntryPoint implements AuthenticationEntryPoint {
         return texts.getTranslation(key, request.getLocale());
     }
 
-    static void writeProblem(HttpServletRequest request, HttpServletResponse response, int status, String code, String text)
+    static void writeProblem(
+            HttpServletRequest request, HttpServletResponse response, int status, String code, String text)
             throws IOException {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("type", "about:blank");

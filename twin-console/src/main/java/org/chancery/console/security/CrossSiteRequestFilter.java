@@ -66,7 +66,8 @@ final class CrossSiteRequestFilter extends OncePerRequestFilter {
     private static boolean isCrossSite(HttpServletRequest request) {
         String site = request.getHeader("Sec-Fetch-Site");
         String origin = request.getHeader("Origin");
-        return (site != null && !ALLOWED_FETCH_SITES.contains(site)) || (origin != null && !isSameOrigin(origin, request));
+        return (site != null && !ALLOWED_FETCH_SITES.contains(site))
+                || (origin != null && !isSameOrigin(origin, request));
     }
 
     /** Ignores the scheme, because a proxy may terminate TLS. The proxy must preserve the {@code Host} header. */
@@ -82,7 +83,8 @@ final class CrossSiteRequestFilter extends OncePerRequestFilter {
     /** A cross-site DELETE requires a preflight, so one without a body needs no content type. */
     private static boolean hasAllowedType(HttpServletRequest request) {
         String contentType = request.getContentType();
-        boolean needsType = WRITE_METHODS.contains(request.getMethod()) || ("DELETE".equals(request.getMethod()) && contentType != null);
+        boolean needsType = WRITE_METHODS.contains(request.getMethod())
+                || ("DELETE".equals(request.getMethod()) && contentType != null);
         if (!needsType
                 || SPARQL.matcher(path(request)).matches()
                 || contentType == null && UNLOCK.matcher(path(request)).matches()) {

@@ -13,7 +13,6 @@ import org.springframework.security.core.userdetails.UserDetails;
 /** The authenticated user of a session or request. */
 public final class CurrentUser implements UserDetails {
 
-
     private final transient UserAccount account;
     private final AuthMethod loginMethod;
     private final transient String idToken;

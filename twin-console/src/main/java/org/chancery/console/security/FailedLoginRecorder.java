@@ -2,8 +2,8 @@ package org.chancery.console.security;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
-import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.AuthMethod;
+import org.chancery.engine.LoginService.Outcome;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.core.AuthenticationException;
 
@@ -18,7 +18,8 @@ record FailedLoginRecorder(AccountStore accounts, LoginAuditBuffer journal) {
                     .flatMap(attempt -> accounts.findByUsername(attempt.getName()))
                     .map(UserAccount::personId)
                     .orElse("");
-            journal.recordFailure(method, blocked ? Outcome.BLOCKED : Outcome.REFUSED, person, ClientNetwork.of(request));
+            journal.recordFailure(
+                    method, blocked ? Outcome.BLOCKED : Outcome.REFUSED, person, ClientNetwork.of(request));
         }
     }
 }

@@ -58,8 +58,11 @@ final class FederatedAccounts {
      */
     Optional<UserAccount> toAccount(String subject, Map<String, Object> claims) {
         Set<String> authorities = authorities(claims);
-        List<Grant> matching = matchingGrants(authorities).isEmpty() ? matchingGrants(Set.of(Grant.OTHERWISE)) : matchingGrants(authorities);
-        Set<Role> roles = matching.stream().flatMap(grant -> grant.roles().stream()).collect(Collectors.toSet());
+        List<Grant> matching = matchingGrants(authorities).isEmpty()
+                ? matchingGrants(Set.of(Grant.OTHERWISE))
+                : matchingGrants(authorities);
+        Set<Role> roles =
+                matching.stream().flatMap(grant -> grant.roles().stream()).collect(Collectors.toSet());
         Set<String> groups =
                 matching.stream().flatMap(grant -> grant.groups().stream()).collect(Collectors.toSet());
         List<String> organisations = matching.stream()
@@ -71,8 +74,8 @@ final class FederatedAccounts {
             return Optional.empty();
         }
         String person = pseudonym(subject);
-        return Optional.of(
-                new UserAccount(person, settingsStamp, person, names(claims), organisations.getFirst(), roles, groups, false));
+        return Optional.of(new UserAccount(
+                person, settingsStamp, person, names(claims), organisations.getFirst(), roles, groups, false));
     }
 
     private List<Grant> matchingGrants(Set<String> authorities) {

@@ -27,7 +27,9 @@ record FederatedIdentityResolver(FederatedAccounts federatedAccounts, AccountSto
     }
 
     LoginView.LoginError rejectionReason(String subject, Map<String, Object> claims) {
-        return federatedAccounts.toAccount(subject, claims).isPresent() ? LoginView.LoginError.NOT_LINKED : LoginView.LoginError.NO_GRANT;
+        return federatedAccounts.toAccount(subject, claims).isPresent()
+                ? LoginView.LoginError.NOT_LINKED
+                : LoginView.LoginError.NO_GRANT;
     }
 
     /** Citizens are exempt: they may share a clerk's user name and must not learn that it exists. */
@@ -42,7 +44,8 @@ record FederatedIdentityResolver(FederatedAccounts federatedAccounts, AccountSto
     boolean isValid(UserAccount federated) {
         return federatedAccounts.isCurrent(federated)
                 && accounts.linkedAccounts()
-                        .noneMatch(account ->
-                                federatedAccounts.pseudonym(account.providerSubject()).equals(federated.personId()));
+                        .noneMatch(account -> federatedAccounts
+                                .pseudonym(account.providerSubject())
+                                .equals(federated.personId()));
     }
 }

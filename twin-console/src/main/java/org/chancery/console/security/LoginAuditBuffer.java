@@ -15,12 +15,12 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
+import org.chancery.engine.LoginService.AuthMethod;
 import org.chancery.engine.LoginService.Entry;
 import org.chancery.engine.LoginService.FederatedAccount;
 import org.chancery.engine.LoginService.Outcome;
-import org.chancery.engine.LoginService.Report;
 import org.chancery.engine.LoginService.PasskeyUse;
-import org.chancery.engine.LoginService.AuthMethod;
+import org.chancery.engine.LoginService.Report;
 
 /**
  * Buffers this node's login events and records them in batches. Logins therefore never wait for a quorum, and failed
@@ -71,7 +71,13 @@ public final class LoginAuditBuffer {
     void recordLogin(CurrentUser person, String network, UUID login, Optional<PasskeyUse> use) {
         UserAccount account = person.account();
         Entry entry = new Entry(
-                clock.instant(), person.loginMethod(), Outcome.SIGNED_IN, account.personId(), network, login.toString(), 1);
+                clock.instant(),
+                person.loginMethod(),
+                Outcome.SIGNED_IN,
+                account.personId(),
+                network,
+                login.toString(),
+                1);
         Optional<FederatedAccount> federated = person.isFederated()
                 ? Optional.of(new FederatedAccount(account.personId(), FederatedAccounts.toJson(account)))
                 : Optional.empty();
@@ -111,8 +117,8 @@ public final class LoginAuditBuffer {
         long lines = aggregated.keySet().stream()
                 .filter(other -> other.person().isEmpty() == person.isEmpty())
                 .count();
-        boolean fits =
-                aggregated.containsKey(key) || lines < (person.isEmpty() ? MAX_UNKNOWN_USER_GROUPS : MAX_ACCOUNT_GROUPS);
+        boolean fits = aggregated.containsKey(key)
+                || lines < (person.isEmpty() ? MAX_UNKNOWN_USER_GROUPS : MAX_ACCOUNT_GROUPS);
         count(fits ? key : new GroupKey(key.method(), key.outcome(), "", ""));
     }
 

@@ -12,7 +12,8 @@ import org.chancery.engine.LoginService.Entry;
 record LoginAuditCells(Component view, Locale locale, DateTimeFormats time) {
 
     List<String> headers() {
-        return List.of(message("logins.when"), message("logins.what"), message("logins.way"), message("logins.network"));
+        return List.of(
+                message("logins.when"), message("logins.what"), message("logins.way"), message("logins.network"));
     }
 
     List<Component> of(Entry entry) {

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.DataTable;
-import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
@@ -48,7 +48,8 @@ public class LoginAuditView extends AbstractConsoleView implements BeforeEnterOb
             return new Query(
                     parameters.getSingleParameter("person").orElse(""),
                     parameters.getSingleParameter("failures").isPresent(),
-                    parameters.getSingleParameter("page")
+                    parameters
+                            .getSingleParameter("page")
                             .filter(text -> text.matches("\\d{1,6}"))
                             .map(Integer::parseInt)
                             .orElse(0));
@@ -64,7 +65,12 @@ public class LoginAuditView extends AbstractConsoleView implements BeforeEnterOb
         }
     }
 
-    public LoginAuditView(Engine engine, LoginAuditBuffer journal, DisplayNameResolver people, ErrorMessages errors, DateTimeFormats time) {
+    public LoginAuditView(
+            Engine engine,
+            LoginAuditBuffer journal,
+            DisplayNameResolver people,
+            ErrorMessages errors,
+            DateTimeFormats time) {
         super("logins.title");
         this.logins = engine.backOffice().logins();
         this.journal = journal;
@@ -82,7 +88,8 @@ public class LoginAuditView extends AbstractConsoleView implements BeforeEnterOb
         Query query = Query.parse(event.getLocation().getQueryParameters());
         list.removeAll();
         if (journal.pendingCount() > 0) {
-            list.add(new MessageBanner(MessageBanner.Kind.NOTE, t("logins.waiting", journal.pendingCount()), t("logins.waiting.text")));
+            list.add(new MessageBanner(
+                    MessageBanner.Kind.NOTE, t("logins.waiting", journal.pendingCount()), t("logins.waiting.text")));
         }
         try {
             list.add(filters(query));

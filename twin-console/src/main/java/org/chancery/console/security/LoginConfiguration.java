@@ -3,13 +3,13 @@ package org.chancery.console.security;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import org.chancery.engine.BackOfficeServices;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
-import org.chancery.engine.BackOfficeServices;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerStatus;
-import org.chancery.ledger.ClusterMessaging;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -35,8 +35,9 @@ class LoginConfiguration {
         LoginService logins = engine.backOffice().logins();
         String node = engine.ledger().messaging().map(ClusterMessaging::self).orElse("engine-1");
         LoginAuditBuffer journal = new LoginAuditBuffer(report -> record(report, engine.backOffice()), node, clock);
-        accounts.setFederatedLookup(
-                person -> journal.findFederatedAccount(person).or(() -> findFederatedAccount(logins, person)).map(FederatedAccounts::fromJson));
+        accounts.setFederatedLookup(person -> journal.findFederatedAccount(person)
+                .or(() -> findFederatedAccount(logins, person))
+                .map(FederatedAccounts::fromJson));
         return journal;
     }
 
@@ -47,7 +48,8 @@ class LoginConfiguration {
             backOffice
                     .organisation()
                     .enrol(report.federatedAccounts().stream()
-                            .map(federated -> FederatedAccounts.fromJson(federated.account()).actor())
+                            .map(federated -> FederatedAccounts.fromJson(federated.account())
+                                    .actor())
                             .toList());
         }
     }
@@ -94,12 +96,14 @@ class LoginConfiguration {
     }
 
     @Bean
-    LoginSessionRegistry openLogins(LoginTicketService tickets, PeerBroadcaster others, LoginAuditBuffer journal, LoginProperties settings) {
+    LoginSessionRegistry openLogins(
+            LoginTicketService tickets, PeerBroadcaster others, LoginAuditBuffer journal, LoginProperties settings) {
         return new LoginSessionRegistry(tickets, others, journal, settings.atOnce());
     }
 
     @Bean
-    LoginMaintenanceScheduler loginRounds(LoginAuditBuffer journal, LoginSessionRegistry open, LoginProperties settings) {
+    LoginMaintenanceScheduler loginRounds(
+            LoginAuditBuffer journal, LoginSessionRegistry open, LoginProperties settings) {
         return new LoginMaintenanceScheduler(journal, open, settings.recordEach());
     }
 
@@ -109,7 +113,8 @@ class LoginConfiguration {
     }
 
     @Bean
-    PasskeyService passkeys(Engine engine, AccountStore accounts, LoginTicketService tickets, LoginSessionRegistry open, Clock clock) {
+    PasskeyService passkeys(
+            Engine engine, AccountStore accounts, LoginTicketService tickets, LoginSessionRegistry open, Clock clock) {
         return new PasskeyService(engine.backOffice().logins(), accounts, tickets, open, clock);
     }
 }

@@ -28,7 +28,8 @@ final class LoginMaintenanceScheduler implements AutoCloseable {
         this.journal = journal;
         long millis = flushInterval.toMillis();
         flushExecutor.scheduleWithFixedDelay(() -> flush(false), millis, millis, TimeUnit.MILLISECONDS);
-        sweepExecutor.scheduleWithFixedDelay(() -> sweep(sessions), SWEEP_INTERVAL.toSeconds(), SWEEP_INTERVAL.toSeconds(), TimeUnit.SECONDS);
+        sweepExecutor.scheduleWithFixedDelay(
+                () -> sweep(sessions), SWEEP_INTERVAL.toSeconds(), SWEEP_INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 
     private static ScheduledExecutorService newScheduler(String name) {

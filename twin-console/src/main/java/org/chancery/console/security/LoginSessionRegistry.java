@@ -9,13 +9,12 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.AuthMethod;
+import org.chancery.engine.LoginService.Outcome;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -40,11 +39,13 @@ public final class LoginSessionRegistry {
      * @param active time of the last activity, to the minute
      * @param passkey the id of the passkey used to sign in, or empty
      */
-    record ActiveLogin(UUID login, String person, AuthMethod way, String network, Instant began, Instant active, String passkey) {
+    record ActiveLogin(
+            UUID login, String person, AuthMethod way, String network, Instant began, Instant active, String passkey) {
 
         static ActiveLogin of(LoginTicket ticket, String person, String network) {
             String passkey = ticket.passkey().orElse("");
-            return new ActiveLogin(ticket.login(), person, ticket.method(), network, ticket.startedAt(), ticket.lastActive(), passkey);
+            return new ActiveLogin(
+                    ticket.login(), person, ticket.method(), network, ticket.startedAt(), ticket.lastActive(), passkey);
         }
     }
 

@@ -79,7 +79,8 @@ public final class LoginThrottle {
     synchronized Optional<Block> findBlock(String username, String network) {
         Instant now = clock.instant();
         String name = normalize(username);
-        Optional<Block> pairBlock = pairs.retryAfter(pairKey(name, network), now).map(remaining -> new Block(Scope.HERE, remaining));
+        Optional<Block> pairBlock =
+                pairs.retryAfter(pairKey(name, network), now).map(remaining -> new Block(Scope.HERE, remaining));
         if (pairBlock.isPresent() || isKnown(username, network)) {
             return pairBlock;
         }

@@ -21,10 +21,18 @@ import org.chancery.ledger.LedgerException;
  * @param startedAt the time of signing in
  * @param federatedAccount the whole account if it is one of the {@link FederatedAccounts}, otherwise empty
  */
-record LoginTicket(UUID login, String username, String account, Instant lastActive, Instant startedAt, AuthMethod method, String federatedAccount) {
+record LoginTicket(
+        UUID login,
+        String username,
+        String account,
+        Instant lastActive,
+        Instant startedAt,
+        AuthMethod method,
+        String federatedAccount) {
 
     /** Used in place of a record id when encrypting, so that tickets and record parts are not interchangeable. */
-    private static final UUID CIPHER_CONTEXT = UUID.nameUUIDFromBytes("chancery log-in".getBytes(StandardCharsets.UTF_8));
+    private static final UUID CIPHER_CONTEXT =
+            UUID.nameUUIDFromBytes("chancery log-in".getBytes(StandardCharsets.UTF_8));
 
     /** Returns the digest of the account's credentials at login time. */
     String credentialStamp() {
@@ -63,7 +71,8 @@ record LoginTicket(UUID login, String username, String account, Instant lastActi
     /** Decrypts a ticket. Returns empty if it was not encrypted by this group. */
     static Optional<LoginTicket> decrypt(GroupCipher cipher, String encrypted) {
         try {
-            String text = new String(cipher.decrypt(CIPHER_CONTEXT, Base64.getUrlDecoder().decode(encrypted)), StandardCharsets.UTF_8);
+            String text = new String(
+                    cipher.decrypt(CIPHER_CONTEXT, Base64.getUrlDecoder().decode(encrypted)), StandardCharsets.UTF_8);
             String[] parts = text.split("\n", 7);
             return Optional.of(new LoginTicket(
                     UUID.fromString(parts[0]),
@@ -71,7 +80,8 @@ record LoginTicket(UUID login, String username, String account, Instant lastActi
                     parts[2],
                     Instant.ofEpochMilli(Long.parseLong(parts[1])),
                     Instant.ofEpochMilli(Long.parseLong(parts[4])),
-                    AuthMethod.valueOf(parts[5]), parts[6]));
+                    AuthMethod.valueOf(parts[5]),
+                    parts[6]));
         } catch (IllegalArgumentException | LedgerException.Unreadable forged) {
             return Optional.empty();
         }

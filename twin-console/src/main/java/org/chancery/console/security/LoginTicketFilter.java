@@ -53,7 +53,11 @@ public final class LoginTicketFilter extends OncePerRequestFilter implements Log
             new RequestAttributeSecurityContextRepository(), new HttpSessionSecurityContextRepository());
 
     /** @param readBarrier waits until this node has caught up with what the user may have seen on another node */
-    LoginTicketFilter(LoginTicketService tickets, LoginSessionRegistry sessionRegistry, LoginAuditBuffer journal, Runnable readBarrier) {
+    LoginTicketFilter(
+            LoginTicketService tickets,
+            LoginSessionRegistry sessionRegistry,
+            LoginAuditBuffer journal,
+            Runnable readBarrier) {
         this.tickets = tickets;
         this.sessionRegistry = sessionRegistry;
         this.journal = journal;
@@ -68,14 +72,15 @@ public final class LoginTicketFilter extends OncePerRequestFilter implements Log
         Optional<LoginTicket> current = sessionTicket(request)
                 .filter(ticket -> !tickets.isExpired(ticket))
                 .filter(ticket -> !USER_REQUEST_TYPES.contains(requestType) || !tickets.hasMissedRevocation(ticket));
-        Optional<CurrentUser> person = current.isEmpty() && CurrentUser.find().isPresent() ? invalidateSession(request) : CurrentUser.find();
+        Optional<CurrentUser> person =
+                current.isEmpty() && CurrentUser.find().isPresent() ? invalidateSession(request) : CurrentUser.find();
         if (person.isPresent() && USER_REQUEST_TYPES.contains(requestType)) {
             renew(current.orElseThrow(), person.get(), request, response);
         } else if (person.isEmpty() && isPageRequest(request, requestType)) {
             ticketCookie(request)
                     .flatMap(tickets::decryptIfCurrent)
-                    .ifPresent(ticket ->
-                            tickets.authenticate(ticket).ifPresent(account -> restoreLogin(ticket, account, request, response)));
+                    .ifPresent(ticket -> tickets.authenticate(ticket)
+                            .ifPresent(account -> restoreLogin(ticket, account, request, response)));
         }
         boolean expired = ExpiredSessionRequest.matches(request) && !isPageRequest(request, requestType);
         chain.doFilter(expired ? new ExpiredSessionRequest(request, response) : request, response);
@@ -116,7 +121,8 @@ public final class LoginTicketFilter extends OncePerRequestFilter implements Log
      *
      * @param use the passkey use, if any
      */
-    void startLogin(CurrentUser person, Optional<PasskeyUse> use, HttpServletRequest request, HttpServletResponse response) {
+    void startLogin(
+            CurrentUser person, Optional<PasskeyUse> use, HttpServletRequest request, HttpServletResponse response) {
         endPreviousLogin(request);
         LoginTicket ticket = tickets.issue(person, use.map(PasskeyUse::passkey));
         journal.recordLogin(person, ClientNetwork.of(request), ticket.login(), use);
@@ -125,7 +131,8 @@ public final class LoginTicketFilter extends OncePerRequestFilter implements Log
     }
 
     /** Starts a login for methods other than the form: also creates a session and redirects to the saved URL. */
-    void loginAndRedirect(CurrentUser person, Optional<PasskeyUse> use, HttpServletRequest request, HttpServletResponse response)
+    void loginAndRedirect(
+            CurrentUser person, Optional<PasskeyUse> use, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         String wanted = Optional.ofNullable(new HttpSessionRequestCache().getRequest(request, response))
                 .map(SavedRequest::getRedirectUrl)
@@ -135,7 +142,8 @@ public final class LoginTicketFilter extends OncePerRequestFilter implements Log
         response.sendRedirect(wanted);
     }
 
-    private void restoreLogin(LoginTicket ticket, UserAccount account, HttpServletRequest request, HttpServletResponse response) {
+    private void restoreLogin(
+            LoginTicket ticket, UserAccount account, HttpServletRequest request, HttpServletResponse response) {
         CurrentUser person = new CurrentUser(account, ticket.method());
         createSession(person, request, response);
         storeTicket(tickets.renew(ticket), person, request, response);
@@ -157,16 +165,20 @@ public final class LoginTicketFilter extends OncePerRequestFilter implements Log
 
     /** Runs asynchronously, so that the request does not wait for an unreachable node. */
     private void enforceSessionLimit(LoginTicket ticket, CurrentUser person) {
-        Thread.startVirtualThread(() -> sessionRegistry.enforceLimit(person.account().personId(), ticket.login()));
+        Thread.startVirtualThread(
+                () -> sessionRegistry.enforceLimit(person.account().personId(), ticket.login()));
     }
 
-    private void storeTicket(LoginTicket ticket, CurrentUser person, HttpServletRequest request, HttpServletResponse response) {
+    private void storeTicket(
+            LoginTicket ticket, CurrentUser person, HttpServletRequest request, HttpServletResponse response) {
         HttpSession session = request.getSession(true);
         session.setAttribute(TICKET, ticket);
         sessionRegistry.register(ticket, person.account().personId(), ClientNetwork.of(request), session);
         // like the session cookie, it expires when the browser closes
         addCookie(response, cookie(TICKET, tickets.encrypt(ticket), request).httpOnly(true));
-        addCookie(response, cookie(MARKER_COOKIE, "yes", request).maxAge(tickets.limits().idle()));
+        addCookie(
+                response,
+                cookie(MARKER_COOKIE, "yes", request).maxAge(tickets.limits().idle()));
     }
 
     @Override
@@ -182,8 +194,11 @@ public final class LoginTicketFilter extends OncePerRequestFilter implements Log
                 .flatMap(tickets::decrypt)
                 .filter(ticket -> !tickets.isExpired(ticket))
                 .ifPresent(ticket -> {
-                    String person = tickets.findOwner(ticket).map(UserAccount::personId).orElse("");
-                    sessionRegistry.end(LoginSessionRegistry.ActiveLogin.of(ticket, person, ClientNetwork.of(request)), Outcome.SIGNED_OUT);
+                    String person =
+                            tickets.findOwner(ticket).map(UserAccount::personId).orElse("");
+                    sessionRegistry.end(
+                            LoginSessionRegistry.ActiveLogin.of(ticket, person, ClientNetwork.of(request)),
+                            Outcome.SIGNED_OUT);
                 });
     }
 

@@ -71,13 +71,20 @@ final class LoginTicketService {
         Instant now = clock.instant();
         String federatedAccount = person.isFederated() ? FederatedAccounts.toJson(account) : "";
         String stamp = credentialStamp(account) + passkey.map(id -> " " + id).orElse("");
-        return new LoginTicket(UUID.randomUUID(), account.username(), stamp, now, now, person.loginMethod(), federatedAccount);
+        return new LoginTicket(
+                UUID.randomUUID(), account.username(), stamp, now, now, person.loginMethod(), federatedAccount);
     }
 
     /** Returns a copy whose last activity time is now. */
     LoginTicket renew(LoginTicket last) {
         return new LoginTicket(
-                last.login(), last.username(), last.account(), clock.instant(), last.startedAt(), last.method(), last.federatedAccount());
+                last.login(),
+                last.username(),
+                last.account(),
+                clock.instant(),
+                last.startedAt(),
+                last.method(),
+                last.federatedAccount());
     }
 
     String encrypt(LoginTicket ticket) {
@@ -114,7 +121,8 @@ final class LoginTicketService {
 
     private boolean isTimedOut(LoginTicket ticket, Duration idle) {
         Instant now = clock.instant();
-        return !ticket.lastActive().isAfter(now.minus(idle)) || !ticket.startedAt().isAfter(now.minus(limits.maxLifetime()));
+        return !ticket.lastActive().isAfter(now.minus(idle))
+                || !ticket.startedAt().isAfter(now.minus(limits.maxLifetime()));
     }
 
     /** Returns the ticket's account if the ticket is currently valid. */
@@ -130,7 +138,8 @@ final class LoginTicketService {
     Optional<UserAccount> findOwner(LoginTicket ticket) {
         return ticket.federatedAccount().isEmpty()
                 ? accounts.findByUsername(ticket.username())
-                : Optional.of(FederatedAccounts.fromJson(ticket.federatedAccount())).filter(identities::isValid);
+                : Optional.of(FederatedAccounts.fromJson(ticket.federatedAccount()))
+                        .filter(identities::isValid);
     }
 
     /** Returns whether a ticket or passkey issued with this stamp is still valid for the account. */

@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.console.form.UnsentInputStorage;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.PublicLayout;
-import org.chancery.console.shell.DataTable;
-import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.engine.Actor.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
@@ -34,7 +34,6 @@ import org.springframework.core.env.Profiles;
 @Route(value = "login", layout = PublicLayout.class)
 @AnonymousAllowed
 public class LoginView extends AbstractConsoleView implements BeforeEnterObserver {
-
 
     private final LoginForm form = new LoginForm();
     private final Div errorArea = new Div();
@@ -72,7 +71,8 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
     }
 
     /** Redirects the browser to the login page with an error. */
-    static void redirectWithError(LoginError error, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    static void redirectWithError(LoginError error, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
         response.sendRedirect(request.getContextPath() + "/login?trouble=" + error);
     }
 
@@ -88,7 +88,8 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         Div methods = new Div(new Paragraph(t("login.or")), passkey);
         methods.addClassName("other-ways");
         if (provider.isConfigured()) {
-            Anchor providerLink = new Anchor(OidcLoginFilter.LOGIN_PATH.substring(1), t("login.provider", provider.name()));
+            Anchor providerLink =
+                    new Anchor(OidcLoginFilter.LOGIN_PATH.substring(1), t("login.provider", provider.name()));
             providerLink.setId("with-provider");
             providerLink.setRouterIgnore(true);
             providerLink.addClassName("action");

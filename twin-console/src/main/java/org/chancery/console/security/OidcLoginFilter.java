@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.AuthMethod;
+import org.chancery.engine.LoginService.Outcome;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.security.authentication.AuthenticationManager;
@@ -70,7 +70,8 @@ final class OidcLoginFilter extends OncePerRequestFilter {
         this.journal = journal;
         this.clock = clock;
         this.singleSignOn = settings.singleSignOn();
-        this.requestResolver = new DefaultOAuth2AuthorizationRequestResolver(name -> provider.registration(), LOGIN_PATH);
+        this.requestResolver =
+                new DefaultOAuth2AuthorizationRequestResolver(name -> provider.registration(), LOGIN_PATH);
         if (!singleSignOn) {
             requestResolver.setAuthorizationRequestCustomizer(this::forceReauthentication);
         }
@@ -137,17 +138,21 @@ final class OidcLoginFilter extends OncePerRequestFilter {
 
     private void handleCallback(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Optional<OidcUser> authenticated = authenticate(request, response);
-        Optional<UserAccount> account = authenticated.flatMap(user -> identities.resolve(user.getSubject(), user.getClaims()));
+        Optional<UserAccount> account =
+                authenticated.flatMap(user -> identities.resolve(user.getSubject(), user.getClaims()));
         if (account.isPresent()) {
             String token = authenticated.get().getIdToken().getTokenValue();
-            ticketFilter.loginAndRedirect(new CurrentUser(account.get(), AuthMethod.PROVIDER, token), Optional.empty(), request, response);
+            ticketFilter.loginAndRedirect(
+                    new CurrentUser(account.get(), AuthMethod.PROVIDER, token), Optional.empty(), request, response);
             return;
         }
-        String person = authenticated.map(user -> identities.federatedAccounts().pseudonym(user.getSubject()))
+        String person = authenticated
+                .map(user -> identities.federatedAccounts().pseudonym(user.getSubject()))
                 .orElse("");
         journal.recordFailure(AuthMethod.PROVIDER, Outcome.REFUSED, person, ClientNetwork.of(request));
         LoginView.redirectWithError(
-                authenticated.map(user -> identities.rejectionReason(user.getSubject(), user.getClaims()))
+                authenticated
+                        .map(user -> identities.rejectionReason(user.getSubject(), user.getClaims()))
                         .orElse(LoginView.LoginError.PROVIDER_REFUSED),
                 request,
                 response);
@@ -165,7 +170,8 @@ final class OidcLoginFilter extends OncePerRequestFilter {
                 .redirectUri(authRequest.getRedirectUri())
                 .build();
         try {
-            OidcUser user = (OidcUser) authenticator.authenticate(new OAuth2LoginAuthenticationToken(
+            OidcUser user = (OidcUser) authenticator
+                    .authenticate(new OAuth2LoginAuthenticationToken(
                             provider.registration(), new OAuth2AuthorizationExchange(authRequest, authResponse)))
                     .getPrincipal();
             if (singleSignOn || wasReauthenticated(user, authRequest)) {

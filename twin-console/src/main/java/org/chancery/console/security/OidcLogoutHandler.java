@@ -25,7 +25,9 @@ record OidcLogoutHandler(OidcProviderClient provider) implements LogoutSuccessHa
         String loginUrl = ServletUriComponentsBuilder.fromContextPath(request)
                 .path("/login")
                 .toUriString();
-        String next = authentication != null && authentication.getPrincipal() instanceof CurrentUser person && person.loginMethod() == AuthMethod.PROVIDER
+        String next = authentication != null
+                        && authentication.getPrincipal() instanceof CurrentUser person
+                        && person.loginMethod() == AuthMethod.PROVIDER
                 ? providerLogoutUrl(person, loginUrl)
                 : loginUrl;
         new UidlRedirectStrategy().sendRedirect(request, response, next);

@@ -45,7 +45,8 @@ public final class OperatorToken {
             }
             String first = Files.readString(file).lines().findFirst().orElse("").strip();
             if (first.length() < MIN_LENGTH) {
-                throw new InvalidFileException(file, "its first line has fewer than " + MIN_LENGTH + " characters", null);
+                throw new InvalidFileException(
+                        file, "its first line has fewer than " + MIN_LENGTH + " characters", null);
             }
             return new OperatorToken(first.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.AuthMethod;
+import org.chancery.engine.LoginService.Outcome;
 import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.WebUtils;
 
@@ -45,13 +45,19 @@ final class PasskeyLoginFilter extends OncePerRequestFilter {
         String assertion = Objects.toString(request.getParameter("answer"), "");
         PasskeyService.Attempt attempt;
         try {
-            attempt = consumeChallenge(request).map(challenge -> passkeys.authenticate(challenge, assertion)).orElse(PasskeyService.Attempt.UNKNOWN);
+            attempt = consumeChallenge(request)
+                    .map(challenge -> passkeys.authenticate(challenge, assertion))
+                    .orElse(PasskeyService.Attempt.UNKNOWN);
         } catch (EngineException unreadable) {
             LoginView.redirectWithError(LoginView.LoginError.PASSKEYS_AWAY, request, response);
             return;
         }
         if (attempt.use().isPresent()) {
-            ticketFilter.loginAndRedirect(new CurrentUser(attempt.owner().orElseThrow(), AuthMethod.PASSKEY), attempt.use(), request, response);
+            ticketFilter.loginAndRedirect(
+                    new CurrentUser(attempt.owner().orElseThrow(), AuthMethod.PASSKEY),
+                    attempt.use(),
+                    request,
+                    response);
         } else {
             String person = attempt.owner().map(UserAccount::personId).orElse("");
             journal.recordFailure(AuthMethod.PASSKEY, Outcome.REFUSED, person, ClientNetwork.of(request));
@@ -65,7 +71,8 @@ final class PasskeyLoginFilter extends OncePerRequestFilter {
             return Optional.empty();
         }
         synchronized (WebUtils.getSessionMutex(session)) {
-            Optional<PasskeyChallenge> challenge = Optional.ofNullable((PasskeyChallenge) session.getAttribute(CHALLENGE));
+            Optional<PasskeyChallenge> challenge =
+                    Optional.ofNullable((PasskeyChallenge) session.getAttribute(CHALLENGE));
             session.removeAttribute(CHALLENGE);
             return challenge;
         }

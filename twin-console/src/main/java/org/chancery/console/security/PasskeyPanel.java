@@ -10,11 +10,11 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.server.VaadinServletRequest;
 import java.util.List;
 import java.util.function.Supplier;
-import org.chancery.console.shell.LabelledField;
-import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
 import org.chancery.engine.LoginService.Passkey;
@@ -28,7 +28,6 @@ class PasskeyPanel extends Section {
     /** Loads the client-side script. */
     static final String SCRIPT = "import(new URL('console/passkeys.js', document.baseURI))";
 
-
     private final transient PasskeyService passkeys;
     private final transient PasswordReauthenticator reauthenticator;
     private final transient ErrorMessages errors;
@@ -39,13 +38,18 @@ class PasskeyPanel extends Section {
     private final LabelledField name;
     private final LabelledField password;
 
-    PasskeyPanel(PasskeyService passkeys, PasswordReauthenticator reauthenticator, ErrorMessages errors, DateTimeFormats time) {
+    PasskeyPanel(
+            PasskeyService passkeys,
+            PasswordReauthenticator reauthenticator,
+            ErrorMessages errors,
+            DateTimeFormats time) {
         this.passkeys = passkeys;
         this.reauthenticator = reauthenticator;
         this.errors = errors;
         this.time = time;
         setId("passkeys");
-        name = LabelledField.textInput("passkey-name", getTranslation("passkeys.name"), getTranslation("passkeys.name.hint"));
+        name = LabelledField.textInput(
+                "passkey-name", getTranslation("passkeys.name"), getTranslation("passkeys.name.hint"));
         password = LabelledField.password("passkey-password", getTranslation("passkeys.password"));
         NativeButton add = new NativeButton(getTranslation("passkeys.add"), click -> startRegistration());
         add.addClassNames("action", "primary");
@@ -128,7 +132,8 @@ class PasskeyPanel extends Section {
             return errorBanner(getTranslation("passkeys.not-accepted"));
         }
         name.clear();
-        return new MessageBanner(MessageBanner.Kind.DONE, getTranslation("passkeys.done"), getTranslation("passkeys.done.text"));
+        return new MessageBanner(
+                MessageBanner.Kind.DONE, getTranslation("passkeys.done"), getTranslation("passkeys.done.text"));
     }
 
     private void remove(Passkey passkey) {
@@ -137,7 +142,9 @@ class PasskeyPanel extends Section {
                 getUI().ifPresent(ui -> ui.getPage().reload()); // redirects to the login page
             }
             return new MessageBanner(
-                    MessageBanner.Kind.DONE, getTranslation("passkeys.removed"), getTranslation("passkeys.removed.text"));
+                    MessageBanner.Kind.DONE,
+                    getTranslation("passkeys.removed"),
+                    getTranslation("passkeys.removed.text"));
         });
     }
 

@@ -45,7 +45,12 @@ public final class PasskeyService {
         static final Attempt UNKNOWN = new Attempt(Optional.empty(), Optional.empty());
     }
 
-    PasskeyService(LoginService logins, AccountStore accounts, LoginTicketService tickets, LoginSessionRegistry sessions, Clock clock) {
+    PasskeyService(
+            LoginService logins,
+            AccountStore accounts,
+            LoginTicketService tickets,
+            LoginSessionRegistry sessions,
+            Clock clock) {
         this.logins = logins;
         this.accounts = accounts;
         this.tickets = tickets;
@@ -62,7 +67,10 @@ public final class PasskeyService {
         List<Map<String, String>> known = findByAccount(account).stream()
                 .filter(passkey -> isValid(passkey, account))
                 .map(passkey -> Map.of(
-                        "type", "public-key", "id", parseCredential(passkey).made().id()))
+                        "type",
+                        "public-key",
+                        "id",
+                        parseCredential(passkey).made().id()))
                 .toList();
         List<Map<String, Object>> algorithms = WebAuthnVerifier.ALGORITHMS.stream()
                 .map(number -> Map.<String, Object>of("type", "public-key", "alg", number))
@@ -96,7 +104,8 @@ public final class PasskeyService {
      * @throws EngineException if the passkey could not be stored
      */
     boolean register(UserAccount account, String name, PasskeyChallenge challenge, String response) {
-        Optional<WebAuthnVerifier.Registration> made = isUnexpired(challenge) ? verifier.obtain().verifyRegistration(challenge, response) : Optional.empty();
+        Optional<WebAuthnVerifier.Registration> made =
+                isUnexpired(challenge) ? verifier.obtain().verifyRegistration(challenge, response) : Optional.empty();
         made.ifPresent(one -> logins.addPasskey(
                 account.actor(),
                 TextFingerprint.of(one.id()),
@@ -107,14 +116,18 @@ public final class PasskeyService {
 
     /** @throws EngineException if this node cannot read passkeys at present */
     Attempt authenticate(PasskeyChallenge challenge, String response) {
-        Optional<WebAuthnVerifier.Assertion> assertion = isUnexpired(challenge) ? verifier.obtain().parseAssertion(response) : Optional.empty();
-        return assertion.flatMap(one -> logins.findPasskey(TextFingerprint.of(one.id())))
+        Optional<WebAuthnVerifier.Assertion> assertion =
+                isUnexpired(challenge) ? verifier.obtain().parseAssertion(response) : Optional.empty();
+        return assertion
+                .flatMap(one -> logins.findPasskey(TextFingerprint.of(one.id())))
                 .flatMap(passkey -> accounts.findLocal(passkey.person())
-                        .map(owner -> new Attempt(Optional.of(owner), verify(challenge, assertion.get(), passkey, owner))))
+                        .map(owner ->
+                                new Attempt(Optional.of(owner), verify(challenge, assertion.get(), passkey, owner))))
                 .orElse(Attempt.UNKNOWN);
     }
 
-    private Optional<PasskeyUse> verify(PasskeyChallenge challenge, WebAuthnVerifier.Assertion assertion, Passkey passkey, UserAccount owner) {
+    private Optional<PasskeyUse> verify(
+            PasskeyChallenge challenge, WebAuthnVerifier.Assertion assertion, Passkey passkey, UserAccount owner) {
         Credential known = parseCredential(passkey);
         // the client supplies the host: without this check, an assertion for another host would pass
         if (!known.site().equals(challenge.site()) || !isValid(passkey, owner)) {

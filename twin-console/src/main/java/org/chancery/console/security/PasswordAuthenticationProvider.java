@@ -33,12 +33,14 @@ public final class PasswordAuthenticationProvider implements AuthenticationProvi
     private final Duration timeout;
 
     /** @param demo whether the demo profile is active */
-    public PasswordAuthenticationProvider(AccountStore accounts, PasswordEncoder encoder, LoginThrottle throttle, boolean demo) {
+    public PasswordAuthenticationProvider(
+            AccountStore accounts, PasswordEncoder encoder, LoginThrottle throttle, boolean demo) {
         this(accounts, encoder, throttle, demo, Duration.ofSeconds(2));
     }
 
     /** @param timeout maximum time to wait for other password checks to finish */
-    PasswordAuthenticationProvider(AccountStore accounts, PasswordEncoder encoder, LoginThrottle throttle, boolean demo, Duration timeout) {
+    PasswordAuthenticationProvider(
+            AccountStore accounts, PasswordEncoder encoder, LoginThrottle throttle, boolean demo, Duration timeout) {
         this.demo = demo;
         this.timeout = timeout;
         this.accounts = accounts;

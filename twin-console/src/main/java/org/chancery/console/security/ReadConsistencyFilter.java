@@ -80,7 +80,8 @@ public final class ReadConsistencyFilter extends OncePerRequestFilter {
             return;
         }
         Map<String, Long> applied = await(required.get());
-        response.setHeader(SHOWS_HEADER, applied.entrySet().stream().map(Object::toString).collect(Collectors.joining(", ")));
+        response.setHeader(
+                SHOWS_HEADER, applied.entrySet().stream().map(Object::toString).collect(Collectors.joining(", ")));
         if (covers(applied, required.get())) {
             chain.doFilter(request, response);
         } else {
@@ -98,7 +99,8 @@ public final class ReadConsistencyFilter extends OncePerRequestFilter {
                 if (!entry.matches()) {
                     return Optional.empty();
                 }
-                required.merge(Objects.toString(entry.group(1), ShardRegistry.MAIN), Long.valueOf(entry.group(2)), Math::max);
+                required.merge(
+                        Objects.toString(entry.group(1), ShardRegistry.MAIN), Long.valueOf(entry.group(2)), Math::max);
             }
         }
         return Optional.of(required);
@@ -122,6 +124,7 @@ public final class ReadConsistencyFilter extends OncePerRequestFilter {
 
     private void reject(HttpServletRequest request, HttpServletResponse response, int status, String code)
             throws IOException {
-        ApiAuthenticationEntryPoint.writeProblem(request, response, status, code, texts.getTranslation("api." + code, request.getLocale()));
+        ApiAuthenticationEntryPoint.writeProblem(
+                request, response, status, code, texts.getTranslation("api." + code, request.getLocale()));
     }
 }

@@ -55,9 +55,10 @@ public class SecurityConfiguration {
             "/api/receipts/*/later");
 
     /** Allows no external sources. Vaadin bootstraps its client with inline code. */
-    private static final String CONTENT_SECURITY_POLICY = "default-src 'self'; script-src 'self' 'unsafe-inline' 'unsafe-eval';"
-            + " style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self' data:; connect-src 'self';"
-            + " object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
+    private static final String CONTENT_SECURITY_POLICY =
+            "default-src 'self'; script-src 'self' 'unsafe-inline' 'unsafe-eval';"
+                    + " style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self' data:; connect-src 'self';"
+                    + " object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
 
     /** Maximum wait after a failover for the new node to catch up with what the user has seen. */
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
@@ -85,7 +86,8 @@ public class SecurityConfiguration {
      */
     @Bean
     @Order(1)
-    SecurityFilterChain machineAccess(HttpSecurity http, MessageBundles texts, FailedLoginRecorder failed, LoginAuditBuffer journal)
+    SecurityFilterChain machineAccess(
+            HttpSecurity http, MessageBundles texts, FailedLoginRecorder failed, LoginAuditBuffer journal)
             throws Exception {
         ApiAuthenticationEntryPoint entryPoint = new ApiAuthenticationEntryPoint(texts);
         return http.securityMatcher("/engine-rest/**", "/api/**", "/sparql/**", "/ngsi-ld/**")
@@ -110,8 +112,8 @@ public class SecurityConfiguration {
     private static Filter apiAuditFilter(LoginAuditBuffer journal) {
         return (request, response, chain) -> {
             CurrentUser.find()
-                    .ifPresent(caller ->
-                            journal.recordApiCall(caller.account().personId(), ClientNetwork.of(request.getRemoteAddr())));
+                    .ifPresent(caller -> journal.recordApiCall(
+                            caller.account().personId(), ClientNetwork.of(request.getRemoteAddr())));
             chain.doFilter(request, response);
         };
     }
@@ -158,7 +160,8 @@ public class SecurityConfiguration {
             throws Exception {
         LoginAuditBuffer journal = failed.journal();
         // not a bean, or Spring would apply the filter to every request
-        LoginTicketFilter ticketFilter = new LoginTicketFilter(tickets, open, journal, () -> engine.catchUp(CATCH_UP_TIMEOUT));
+        LoginTicketFilter ticketFilter =
+                new LoginTicketFilter(tickets, open, journal, () -> engine.catchUp(CATCH_UP_TIMEOUT));
         Optional<OidcLoginFilter> provider = Optional.of(settings.provider())
                 .filter(LoginProperties.Provider::isConfigured)
                 .map(set -> new OidcLoginFilter(set, tickets.identities(), ticketFilter, journal, clock));

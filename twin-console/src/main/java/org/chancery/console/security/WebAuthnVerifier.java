@@ -77,7 +77,8 @@ final class WebAuthnVerifier {
      * @param count the last known signature counter
      * @return the new counter, if the assertion is valid for the credential
      */
-    Optional<Long> verifyAssertion(PasskeyChallenge challenge, Assertion assertion, Registration registration, byte[] userHandle, long count) {
+    Optional<Long> verifyAssertion(
+            PasskeyChallenge challenge, Assertion assertion, Registration registration, byte[] userHandle, long count) {
         if (!Arrays.equals(userHandle, assertion.data().getUserHandle())) {
             return Optional.empty();
         }
@@ -86,7 +87,8 @@ final class WebAuthnVerifier {
                     new AttestationObjectConverter(converter).convert(registration.attestation()), null, null, null);
             credential.setCounter(Math.max(count, credential.getCounter()));
             return webAuthn.verify(
-                            assertion.data(), new AuthenticationParameters(serverProperty(challenge), credential, null, true, true))
+                            assertion.data(),
+                            new AuthenticationParameters(serverProperty(challenge), credential, null, true, true))
                     .getAuthenticatorData()
                     .getSignCount();
         });

@@ -8,9 +8,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardRegistry;
 
@@ -36,7 +36,8 @@ class ShardForm extends Div {
 
     private void showConfirmation() {
         String shardName = name.value();
-        Set<String> jurisdictions = SEPARATOR.splitAsStream(codes.value())
+        Set<String> jurisdictions = SEPARATOR
+                .splitAsStream(codes.value())
                 .filter(code -> !code.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
         feedback.removeAll();
@@ -65,7 +66,8 @@ class ShardForm extends Div {
             shards.add(CurrentUser.actor(), shardName, jurisdictions);
             name.clear();
             codes.clear();
-            feedback.add(new MessageBanner(MessageBanner.Kind.DONE, t("shards.added", shardName), t("shards.added.text")));
+            feedback.add(
+                    new MessageBanner(MessageBanner.Kind.DONE, t("shards.added", shardName), t("shards.added.text")));
         } catch (EngineException.InvalidInput invalid) {
             String problems = String.join(" ", errors.problems(invalid, getLocale()));
             feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("shards.not-added"), problems));

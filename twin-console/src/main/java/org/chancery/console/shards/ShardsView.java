@@ -8,18 +8,17 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.ShardUrls;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.ShardRegistry;
 
 /** Lists the shards with their jurisdictions, leaders and sizes, with a form for adding one. */
 @Route("shards")
 @RolesAllowed("ADMINISTRATOR")
 public class ShardsView extends AbstractConsoleView {
-
 
     private final transient ShardRegistry shards;
     private final DataTable rows;

@@ -7,7 +7,6 @@ import com.vaadin.flow.router.HasDynamicTitle;
 /** Base class for views: the column of text and forms inside a layout. */
 public abstract class AbstractConsoleView extends Div implements HasDynamicTitle {
 
-
     private String title;
 
     /** @param titleKey message key of the browser tab's title */

@@ -6,7 +6,6 @@ import com.vaadin.flow.component.html.NativeButton;
 /** Asks for confirmation before an irreversible action. The cancel button has the initial focus. */
 public class ConfirmationBanner extends MessageBanner {
 
-
     public ConfirmationBanner(String title, String text, NativeButton confirm, NativeButton cancel) {
         super(Kind.NOTE, title, text);
         confirm.addClassNames("action", "primary");

@@ -11,10 +11,10 @@ import com.vaadin.flow.router.Layout;
 import com.vaadin.flow.spring.security.AuthenticationContext;
 import jakarta.annotation.security.PermitAll;
 import java.time.Clock;
-import org.chancery.console.security.UserAccount;
-import org.chancery.console.security.DisplayNameResolver;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.form.UnsentInputStorage;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.UserAccount;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
@@ -24,10 +24,10 @@ import org.chancery.engine.ShardRegistry;
 @PermitAll
 public class ConsoleLayout extends AppLayout {
 
-
     private final transient AuthenticationContext session;
 
-    public ConsoleLayout(AuthenticationContext session, Engine engine, ShardRegistry shards, UiChangeBroadcaster live, Clock clock) {
+    public ConsoleLayout(
+            AuthenticationContext session, Engine engine, ShardRegistry shards, UiChangeBroadcaster live, Clock clock) {
         this.session = session;
         UserAccount account = CurrentUser.get().account();
         setPrimarySection(Section.NAVBAR);
@@ -49,7 +49,10 @@ public class ConsoleLayout extends AppLayout {
         KeyboardShortcutsDialog help = new KeyboardShortcutsDialog();
         addToNavbar(help); // not in the drawer, which would hide it when closed
         NavigationMenu navigation = new NavigationMenu(account.roles())
-                .withBadge("notices", () -> new UnreadCountBadge(engine.backOffice().notifications()::unreadCount, "notices.unread", live))
+                .withBadge(
+                        "notices",
+                        () -> new UnreadCountBadge(
+                                engine.backOffice().notifications()::unreadCount, "notices.unread", live))
                 .withBadge(
                         "mentions",
                         () -> new UnreadCountBadge(

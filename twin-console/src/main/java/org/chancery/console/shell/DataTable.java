@@ -12,7 +12,6 @@ import java.util.List;
 /** An accessible table that is displayed as a list of labelled values on a phone. */
 public class DataTable extends Div {
 
-
     private final List<String> columns;
     private final NativeTable table = new NativeTable();
     private final NativeTableBody body;

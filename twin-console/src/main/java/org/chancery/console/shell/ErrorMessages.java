@@ -28,7 +28,9 @@ public final class ErrorMessages {
     public MessageBanner banner(EngineException thrown, Locale locale) {
         EngineException error = unwrap(thrown);
         if (error instanceof EngineException.Failed) {
-            LOG.error("A command failed inside the engine", error); // the view hides the cause, so log it for the operator
+            LOG.error(
+                    "A command failed inside the engine",
+                    error); // the view hides the cause, so log it for the operator
         }
         return new MessageBanner(MessageBanner.Kind.PROBLEM, title(error, locale), text(error, locale));
     }
@@ -105,7 +107,8 @@ public final class ErrorMessages {
     private String interpolate(String text, Map<String, Object> details, Locale locale) {
         String filled = text;
         for (var detail : details.entrySet()) {
-            filled = filled.replace("{" + detail.getKey() + "}", formatValue(detail.getKey(), detail.getValue(), locale));
+            filled = filled.replace(
+                    "{" + detail.getKey() + "}", formatValue(detail.getKey(), detail.getValue(), locale));
         }
         return filled.replace("{by}", texts.getTranslation("person.someone", locale))
                 .replaceAll("\\{[a-zA-Z]+}", "–");

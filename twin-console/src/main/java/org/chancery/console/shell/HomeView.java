@@ -12,7 +12,6 @@ import org.chancery.console.security.CurrentUser;
 @PermitAll
 public class HomeView extends Div implements BeforeEnterObserver {
 
-
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
         event.forwardTo(NavigationMenu.homePath(CurrentUser.get().account().roles()));

@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 /** A native checkbox with a label. */
 public class HtmlCheckbox extends NativeLabel {
 
-
     private final Element box = new Element("input");
     private final Span label = new Span();
 

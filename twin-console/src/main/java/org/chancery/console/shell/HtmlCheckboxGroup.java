@@ -11,7 +11,6 @@ import java.util.function.UnaryOperator;
 @Tag("fieldset")
 public class HtmlCheckboxGroup extends HtmlContainer {
 
-
     private final LinkedHashMap<String, Element> boxes = new LinkedHashMap<>();
 
     /** @param labels returns the label for a value */

@@ -10,7 +10,6 @@ import java.util.Map;
 @Tag("select")
 public class HtmlSelect extends HtmlContainer {
 
-
     private final ArrayList<String> values;
     private final String initial;
 

@@ -10,7 +10,6 @@ import org.chancery.engine.ShardRegistry;
 /** Links auditors and administrators to an integrity problem in any shard's database. Hidden if there is none. */
 class IntegrityAlertLink extends Div {
 
-
     private final transient ShardRegistry shards;
     private final Anchor link = new Anchor("audit", "");
 
@@ -18,7 +17,10 @@ class IntegrityAlertLink extends Div {
         this.shards = shards;
         link.addClassName("status-chip");
         link.getElement().setAttribute("data-state", "DIVERGED");
-        getElement().setAttribute("role", "alert"); // set on the wrapper: an alert does not take its accessible name from its content
+        getElement()
+                .setAttribute(
+                        "role",
+                        "alert"); // set on the wrapper: an alert does not take its accessible name from its content
         add(link);
         refresh();
         live.subscribe(this, this::refresh);
@@ -30,8 +32,8 @@ class IntegrityAlertLink extends Div {
     private void refresh() {
         Optional<ShardIntegrity> worst = shards.all().stream()
                 .flatMap(shard -> shard.engine().stream()
-                        .map(engine ->
-                                new ShardIntegrity(shard.name(), engine.integrity().status())))
+                        .map(engine -> new ShardIntegrity(
+                                shard.name(), engine.integrity().status())))
                 .filter(found -> !found.status().isConsistent())
                 .max(Comparator.comparing(found -> found.status().hasDifferences()));
         worst.ifPresent(found -> {

@@ -8,7 +8,6 @@ import com.vaadin.flow.component.html.Span;
 /** A description list with one name and value per line. */
 public class KeyValueList extends DescriptionList {
 
-
     public KeyValueList() {
         addClassName("facts");
     }

@@ -24,14 +24,20 @@ class KeyboardShortcutsDialog extends Div {
         // otherwise, in a short window, the dialog would open scrolled past the list to its first control
         title.getElement().setAttribute("tabindex", "-1").setAttribute("autofocus", true);
         HtmlContainer dialog = new HtmlContainer(
-                "dialog", title, new Paragraph(getTranslation("keys.lead")), shortcutList(), singleKeyCheckbox(), closeButton());
+                "dialog",
+                title,
+                new Paragraph(getTranslation("keys.lead")),
+                shortcutList(),
+                singleKeyCheckbox(),
+                closeButton());
         dialog.setId(ID);
         dialog.addClassName("keys");
         dialog.getElement().setAttribute("aria-labelledby", ID + "-title");
         Span announcement = new Span();
         announcement.setId(ID + "-said");
         announcement.addClassName("heard-only");
-        announcement.getElement()
+        announcement
+                .getElement()
                 .setAttribute("aria-live", "polite")
                 .setAttribute("data-nothing", getTranslation("keys.nothing"));
         add(dialog, announcement);
@@ -73,7 +79,9 @@ class KeyboardShortcutsDialog extends Div {
 
     private HtmlCheckbox singleKeyCheckbox() {
         HtmlCheckbox checkbox = new HtmlCheckbox(
-                ID + "-single", getTranslation("keys.single"), on -> UserPreferences.setSingleKeyShortcuts(UI.getCurrent(), on));
+                ID + "-single",
+                getTranslation("keys.single"),
+                on -> UserPreferences.setSingleKeyShortcuts(UI.getCurrent(), on));
         checkbox.setChecked(UserPreferences.hasSingleKeyShortcuts());
         return checkbox;
     }

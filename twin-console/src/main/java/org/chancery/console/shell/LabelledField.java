@@ -14,7 +14,6 @@ import org.chancery.engine.CaseCertificationService;
 /** A native form control with a label and an optional hint. */
 public class LabelledField extends Div {
 
-
     private final Element input;
 
     private LabelledField(String id, String label, String hint, Element input) {
@@ -48,7 +47,8 @@ public class LabelledField extends Div {
      *
      * @param onChange called on each change
      */
-    public static LabelledField reasonInput(String id, String label, String hint, String text, Consumer<String> onChange) {
+    public static LabelledField reasonInput(
+            String id, String label, String hint, String text, Consumer<String> onChange) {
         Element area = new Element("textarea");
         area.setAttribute("rows", "3");
         area.setAttribute("maxlength", String.valueOf(CaseCertificationService.MAX_REASON_LENGTH));
@@ -77,7 +77,8 @@ public class LabelledField extends Div {
     }
 
     /** @param labels returns the label for a value */
-    public static LabelledField select(String id, String label, String placeholder, List<String> values, UnaryOperator<String> labels) {
+    public static LabelledField select(
+            String id, String label, String placeholder, List<String> values, UnaryOperator<String> labels) {
         Element select = new Element("select");
         Map<String, String> options = new LinkedHashMap<>();
         options.put("", placeholder);

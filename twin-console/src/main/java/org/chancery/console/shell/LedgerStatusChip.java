@@ -8,7 +8,6 @@ import org.chancery.engine.ShardRegistry;
 /** Shows briefly whether all shards accept writes. The tooltip has the details. */
 class LedgerStatusChip extends Span {
 
-
     private final transient ShardRegistry shards;
 
     LedgerStatusChip(ShardRegistry shards, UiChangeBroadcaster live) {
@@ -21,7 +20,8 @@ class LedgerStatusChip extends Span {
 
     private void refresh() {
         List<ShardState> all = shards.all().stream().map(ShardState::of).toList();
-        List<ShardState> unwritable = all.stream().filter(state -> !state.isWritable()).toList();
+        List<ShardState> unwritable =
+                all.stream().filter(state -> !state.isWritable()).toList();
         if (unwritable.isEmpty() || unwritable.size() == all.size()) {
             String main = all.getFirst().code();
             show(main, getTranslation("availability." + main), getTranslation("availability." + main + ".long"));

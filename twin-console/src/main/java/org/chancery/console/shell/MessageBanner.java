@@ -7,7 +7,6 @@ import com.vaadin.flow.component.html.Paragraph;
 /** A boxed message at the top of a view, which screen readers announce when it appears. */
 public class MessageBanner extends Div {
 
-
     /** The message type. Each has its own label and icon, so that it does not depend on colour alone. */
     public enum Kind {
         DONE,

@@ -41,7 +41,8 @@ public final class MessageBundles implements I18NProvider {
         Locale language = locale.getLanguage().equals("en") ? ENGLISH : CHINESE;
         for (String base : bundles) {
             try {
-                ResourceBundle bundle = ResourceBundle.getBundle(base, language, MessageBundles.class.getClassLoader(), EXACT);
+                ResourceBundle bundle =
+                        ResourceBundle.getBundle(base, language, MessageBundles.class.getClassLoader(), EXACT);
                 if (bundle.containsKey(key)) {
                     return Optional.of(bundle.getString(key));
                 }

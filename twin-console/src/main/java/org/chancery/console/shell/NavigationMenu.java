@@ -31,7 +31,6 @@ import org.chancery.engine.Actor.Role;
 /** The grouped menu of pages for the user's roles. It is not access control: each view checks its own roles. */
 class NavigationMenu extends Nav implements AfterNavigationObserver {
 
-
     /** One item per page. If two items share a path, the first that matches the user applies. */
     static final List<Item> ITEMS = List.of(
             item("city.title", "city", Group.WORK, "map", CITY_OPERATOR),

@@ -17,7 +17,6 @@ import jakarta.servlet.http.HttpServletResponse;
 @AnonymousAllowed
 public class NotFoundView extends RouteNotFoundError implements HasDynamicTitle {
 
-
     @Override
     public String getPageTitle() {
         return getTranslation("lost.title") + " · " + getTranslation("product.name");

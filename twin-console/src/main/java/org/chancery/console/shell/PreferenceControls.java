@@ -9,7 +9,6 @@ import java.util.Locale;
 /** The switches for language, large text and colour scheme, shown on every view. */
 class PreferenceControls extends Div {
 
-
     PreferenceControls() {
         addClassName("controls");
         add(languageButton(), largeTextButton(), colourSchemeButton());

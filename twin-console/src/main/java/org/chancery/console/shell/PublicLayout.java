@@ -13,13 +13,12 @@ import com.vaadin.flow.server.auth.AnonymousAllowed;
 @AnonymousAllowed
 public class PublicLayout extends Div implements RouterLayout {
 
-
     private final Main main = new Main();
 
     public PublicLayout() {
         addClassName("public-layout");
-        Header header =
-                new Header(brand(getTranslation("product.name"), getTranslation("product.line")), new PreferenceControls());
+        Header header = new Header(
+                brand(getTranslation("product.name"), getTranslation("product.line")), new PreferenceControls());
         header.addClassName("masthead");
         main.setId("main");
         add(header, main);

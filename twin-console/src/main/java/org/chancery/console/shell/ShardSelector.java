@@ -9,7 +9,6 @@ import org.chancery.engine.ShardRegistry;
 /** Links to the same view for each shard. Hidden if there is only one shard. */
 public class ShardSelector extends Nav {
 
-
     public ShardSelector(Class<? extends AbstractConsoleView> view, ShardRegistry shards, ShardUrls current) {
         addClassName("filters");
         setAriaLabel(getTranslation("shards.title"));

@@ -2,8 +2,8 @@ package org.chancery.console.shell;
 
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ShardRegistry;
 
 /**
@@ -32,6 +32,8 @@ public record ShardState(String shard, Optional<EngineAvailability> availability
 
     /** Returns whether this node can read the shard's cases. */
     boolean isReadable() {
-        return availability.filter(state -> state != EngineAvailability.NO_DATABASE).isPresent();
+        return availability
+                .filter(state -> state != EngineAvailability.NO_DATABASE)
+                .isPresent();
     }
 }

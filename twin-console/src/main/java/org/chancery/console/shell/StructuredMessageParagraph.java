@@ -8,11 +8,12 @@ import org.chancery.ledger.StructuredMessage;
 /** Renders a message about a case with display names. Each name's tooltip shows the recorded value. */
 public final class StructuredMessageParagraph extends Paragraph {
 
-
     public StructuredMessageParagraph(StructuredMessage message, TermNameResolver names) {
         addClassName("sentence");
         for (TermNameResolver.Segment segment : names.resolve(message)) {
-            segment.raw().ifPresentOrElse(raw -> add(withTooltip(segment.display(), raw)), () -> add(new Text(segment.display())));
+            segment.raw()
+                    .ifPresentOrElse(
+                            raw -> add(withTooltip(segment.display(), raw)), () -> add(new Text(segment.display())));
         }
     }
 

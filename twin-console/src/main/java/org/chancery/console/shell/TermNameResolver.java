@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.chancery.ledger.FindingMessages;
-import org.chancery.ledger.TextSanitizer;
 import org.chancery.ledger.StructuredMessage;
+import org.chancery.ledger.TextSanitizer;
 
 /**
  * Resolves the ids in a message about a case: elements to their model names, organisations to their public names, and

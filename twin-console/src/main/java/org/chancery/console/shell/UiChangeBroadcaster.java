@@ -21,16 +21,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.LedgerStatus.Peer;
 import org.chancery.ledger.LedgerStatus.Role;
-import org.chancery.ledger.ClusterMembership;
-import org.chancery.ledger.WitnessStatus;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
+import org.chancery.ledger.WitnessStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationListener;
@@ -121,7 +121,8 @@ public final class UiChangeBroadcaster implements AutoCloseable, ApplicationList
         readers.execute(() -> access(ui, runAndCapture(work, onSuccess, onError)));
     }
 
-    private static <T> Runnable runAndCapture(Supplier<T> work, Consumer<T> onSuccess, Consumer<RuntimeException> onError) {
+    private static <T> Runnable runAndCapture(
+            Supplier<T> work, Consumer<T> onSuccess, Consumer<RuntimeException> onError) {
         try {
             T result = work.get();
             return () -> onSuccess.accept(result);
@@ -193,7 +194,9 @@ public final class UiChangeBroadcaster implements AutoCloseable, ApplicationList
                 engine.availability(),
                 engine.integrity().status().isConsistent(),
                 witnesses.status(),
-                witnesses.conformanceStatements().stream().map(ConformanceStatement::head).collect(Collectors.toSet()),
+                witnesses.conformanceStatements().stream()
+                        .map(ConformanceStatement::head)
+                        .collect(Collectors.toSet()),
                 engine.ledger().status().peers().stream().collect(Collectors.toMap(Peer::id, Peer::role)),
                 engine.ledger()
                         .messaging()

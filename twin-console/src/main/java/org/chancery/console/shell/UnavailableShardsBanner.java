@@ -7,7 +7,6 @@ import org.chancery.engine.ShardRegistry;
 /** Warns that a list omits the shards that this node currently cannot read. Hidden if there are none. */
 public class UnavailableShardsBanner extends Div {
 
-
     private final transient ShardRegistry shards;
     private String shown = "";
 

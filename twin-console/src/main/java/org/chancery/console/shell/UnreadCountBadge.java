@@ -9,7 +9,6 @@ import org.chancery.engine.EngineException;
 /** Shows the number of unread notifications or mentions. Hidden at zero. */
 class UnreadCountBadge extends Span {
 
-
     private final transient ToIntFunction<Actor> count;
     private final String messageKey;
 

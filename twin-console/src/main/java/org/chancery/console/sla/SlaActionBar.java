@@ -8,16 +8,15 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.LabelledField;
-import org.chancery.engine.SlaService.AllowedActions;
-import org.chancery.engine.SlaService.SlaStatus;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaPolicy.PauseReason;
+import org.chancery.engine.SlaService.AllowedActions;
+import org.chancery.engine.SlaService.SlaStatus;
 
 /** Offers to pause, resume and extend the legal clock, as far as the engine permits the user. */
 class SlaActionBar extends Div {
-
 
     private record RenderedState(String number, AllowedActions permissions) {}
 

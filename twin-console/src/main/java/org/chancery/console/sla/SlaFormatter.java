@@ -6,12 +6,12 @@ import java.util.Locale;
 import java.util.Optional;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaService;
 import org.chancery.engine.SlaService.Pause;
 import org.chancery.engine.SlaService.SlaStatus;
 import org.chancery.engine.SlaService.State;
 import org.chancery.engine.SlaService.WaitState;
-import org.chancery.engine.SlaPolicy;
 
 /** Formats the legal clock, with the same wording for applicants, clerks and supervisors. */
 public record SlaFormatter(MessageBundles texts, DateTimeFormats time, Locale locale) {
@@ -27,7 +27,8 @@ public record SlaFormatter(MessageBundles texts, DateTimeFormats time, Locale lo
 
     /** Formats the time left until the promised deadline or, once that has passed, the statutory one. */
     public Optional<String> remaining(SlaStatus status) {
-        return status.remaining().map(days -> message(status.pastPromise() ? "clock.left.law" : "clock.left", days(days)));
+        return status.remaining()
+                .map(days -> message(status.pastPromise() ? "clock.left.law" : "clock.left", days(days)));
     }
 
     /** Formats the time left for a step whose limit is measured in hours. */
@@ -56,7 +57,8 @@ public record SlaFormatter(MessageBundles texts, DateTimeFormats time, Locale lo
     String describePause(Pause pause, boolean ongoing) {
         String from = time.dateTime(pause.from(), locale);
         String until = time.dateTime(pause.until(), locale);
-        String text = message(ongoing ? "clock.pause.lasts" : "clock.pause.was", pauseReason(pause.reason()), from, until);
+        String text =
+                message(ongoing ? "clock.pause.lasts" : "clock.pause.was", pauseReason(pause.reason()), from, until);
         return pause.reason().isSpecialProcedure() ? message("clock.pause.special", text) : text;
     }
 

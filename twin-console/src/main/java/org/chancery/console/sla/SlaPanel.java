@@ -14,11 +14,11 @@ import org.chancery.console.security.CurrentUser;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.SlaService.Limit;
 import org.chancery.engine.SlaService.Pause;
 import org.chancery.engine.SlaService.SlaStatus;
 import org.chancery.engine.SlaService.State;
-import org.chancery.engine.EngineException;
 
 /** Shows a case's legal clock and why the case is waiting, with clock actions for authorised users. */
 public class SlaPanel extends Section {
@@ -90,7 +90,8 @@ public class SlaPanel extends Section {
         SlaFormatter formatter = context.formatter(getLocale());
         Optional<String> sentence = number.isEmpty()
                 ? Optional.empty()
-                : describeWaiting(formatter, status.filter(known -> activeStepDue(known).isEmpty()));
+                : describeWaiting(
+                        formatter, status.filter(known -> activeStepDue(known).isEmpty()));
         setVisible(status.isPresent() || sentence.isPresent());
         waitingText.setText(sentence.orElse(""));
         waitingText.setVisible(sentence.isPresent());
@@ -119,7 +120,9 @@ public class SlaPanel extends Section {
         getElement().setAttribute("data-state", state.name());
         line.removeAll();
         if (due.isPresent()) {
-            line.add(new SlaStatusTag(state, getTranslation("clock.step." + state)), new Span(formatter.stepRemaining(due.get(), now)));
+            line.add(
+                    new SlaStatusTag(state, getTranslation("clock.step." + state)),
+                    new Span(formatter.stepRemaining(due.get(), now)));
         } else {
             line.add(new SlaStatusTag(status, formatter));
             formatter.remaining(status).ifPresent(remaining -> line.add(new Span(remaining)));
@@ -146,7 +149,9 @@ public class SlaPanel extends Section {
                 .ifPresent(limits -> list.addItem(
                         getTranslation("clock.limits"),
                         getTranslation(
-                                "clock.limits.text", formatter.days(limits.promised()), formatter.days(limits.statutory()))));
+                                "clock.limits.text",
+                                formatter.days(limits.promised()),
+                                formatter.days(limits.statutory()))));
         return list;
     }
 
@@ -160,8 +165,8 @@ public class SlaPanel extends Section {
         }
         status.limits()
                 .filter(limits -> status.extended())
-                .ifPresent(limits ->
-                        history.add(new ListItem(getTranslation("clock.was-extended", formatter.days(limits.extensionDays())))));
+                .ifPresent(limits -> history.add(
+                        new ListItem(getTranslation("clock.was-extended", formatter.days(limits.extensionDays())))));
         for (Limit limit : Limit.values()) {
             Optional.ofNullable(status.escalated().get(limit))
                     .ifPresent(at -> history.add(new ListItem(getTranslation(

@@ -7,7 +7,6 @@ import org.chancery.engine.SlaService.State;
 /** Shows a case's deadline status as a label and an icon, so that it does not depend on colour. */
 public class SlaStatusTag extends Span {
 
-
     public SlaStatusTag(SlaStatus status, SlaFormatter formatter) {
         this(status.state(), formatter.state(status));
     }

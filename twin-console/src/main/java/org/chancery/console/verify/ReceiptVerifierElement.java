@@ -9,7 +9,6 @@ import java.time.ZoneId;
 @Tag("chancery-receipt-check")
 class ReceiptVerifierElement extends Component {
 
-
     ReceiptVerifierElement(ZoneId zone) {
         getElement().setAttribute("zone", zone.getId());
         getElement().setAttribute("language", getLocale().getLanguage().equals("en") ? "en" : "zh-CN");

@@ -16,7 +16,6 @@ import org.chancery.engine.EngineException;
  */
 public abstract class AbstractDraftView extends AbstractConsoleView implements BeforeEnterObserver {
 
-
     protected final transient WorkbenchContext context;
 
     private final DraftTab tab;
@@ -54,7 +53,9 @@ public abstract class AbstractDraftView extends AbstractConsoleView implements B
     /** Reloads and displays the draft. */
     protected final void reload() {
         session = new DraftSession(
-                context.workbench().drafts(), CurrentUser.actor(), parameter("draft").orElse(""));
+                context.workbench().drafts(),
+                CurrentUser.actor(),
+                parameter("draft").orElse(""));
         setPageTitle(t("workbench.tab." + tab.code()) + " · " + session.draft().title());
         refreshHeader();
         Component content = createContent(session);

@@ -10,13 +10,15 @@ import org.chancery.engine.ModelRevisionRef;
 /** Creates a draft from an active version. */
 class ChangeServiceForm extends NewDraftForm {
 
-
     private final transient WorkbenchContext context;
     private final transient Consumer<Supplier<String>> createAndOpen;
     private final LabelledField service;
     private final LabelledField description;
 
-    ChangeServiceForm(WorkbenchContext context, List<ModelRevisionRef.DeployedVersion> activeVersions, Consumer<Supplier<String>> createAndOpen) {
+    ChangeServiceForm(
+            WorkbenchContext context,
+            List<ModelRevisionRef.DeployedVersion> activeVersions,
+            Consumer<Supplier<String>> createAndOpen) {
         super("change");
         this.context = context;
         this.createAndOpen = createAndOpen;
@@ -32,7 +34,8 @@ class ChangeServiceForm extends NewDraftForm {
     }
 
     private String versionLabel(String ref) {
-        ModelRevisionRef.DeployedVersion version = (ModelRevisionRef.DeployedVersion) ModelRevisionRef.parse(ref).orElseThrow();
+        ModelRevisionRef.DeployedVersion version =
+                (ModelRevisionRef.DeployedVersion) ModelRevisionRef.parse(ref).orElseThrow();
         return getTranslation(
                 "workbench.change.version", context.serviceTitle(version.service(), getLocale()), version.version());
     }
@@ -41,8 +44,10 @@ class ChangeServiceForm extends NewDraftForm {
     void submit() {
         if (validate(service, ".+:\\d+", "service")
                 && validate(description, ".+", "what")
-                && ModelRevisionRef.parse(service.value()).orElse(null) instanceof ModelRevisionRef.DeployedVersion base) {
-            createAndOpen.accept(() -> context.workbench().drafts().createFromVersion(CurrentUser.actor(), base, description.value()));
+                && ModelRevisionRef.parse(service.value()).orElse(null)
+                        instanceof ModelRevisionRef.DeployedVersion base) {
+            createAndOpen.accept(() ->
+                    context.workbench().drafts().createFromVersion(CurrentUser.actor(), base, description.value()));
         }
     }
 }

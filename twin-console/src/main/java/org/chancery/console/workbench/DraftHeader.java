@@ -13,7 +13,6 @@ import org.chancery.engine.DraftService.Draft;
 /** Shows a draft's title, its editor and the tabs for its views. */
 class DraftHeader extends Div {
 
-
     DraftHeader(WorkbenchContext context, DraftSession session, DraftTab currentTab, Runnable takeOver) {
         addClassName("draft-head");
         Draft draft = session.draft();
@@ -27,10 +26,14 @@ class DraftHeader extends Div {
                         .map(base -> getTranslation("workbench.base", base.version()))
                         .orElseGet(() -> getTranslation("workbench.base.none"))),
                 new Span(getTranslation(
-                        "workbench.revision", draft.revision(), context.time().dateTime(draft.changedAt(), getLocale()))),
+                        "workbench.revision",
+                        draft.revision(),
+                        context.time().dateTime(draft.changedAt(), getLocale()))),
                 state);
         details.addClassName("draft-facts");
-        if (WorkbenchContext.canEdit(session.actor()) && draft.state() == DraftService.State.OPEN && !session.canEdit()) {
+        if (WorkbenchContext.canEdit(session.actor())
+                && draft.state() == DraftService.State.OPEN
+                && !session.canEdit()) {
             NativeButton button = new NativeButton(getTranslation("workbench.take-over"), click -> takeOver.run());
             button.addClassName("link");
             details.add(button);

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.console.documentation.DocumentationLinks;
+import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.shell.DataTable;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.DraftService.Revision;
 import org.chancery.engine.ModelRevisionRef;
@@ -27,7 +27,6 @@ import org.chancery.engine.ModelRevisionRef;
 @Route("workbench/timeline")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class DraftTimelineView extends AbstractDraftView {
-
 
     /** Older revisions are listed only if they are named, or if the URL contains {@code all}. */
     private static final int RECENT_REVISIONS = 30;
@@ -67,8 +66,8 @@ public class DraftTimelineView extends AbstractDraftView {
     }
 
     private Component nameForm(DraftSession draft) {
-        LabelledField name =
-                LabelledField.textInput("revision-name", t("timeline.name", draft.draft().revision()), "");
+        LabelledField name = LabelledField.textInput(
+                "revision-name", t("timeline.name", draft.draft().revision()), "");
         name.inputElement().setAttribute("maxlength", String.valueOf(DraftService.MAX_NAME_LENGTH));
         Div form = new Div(
                 name,
@@ -118,7 +117,8 @@ public class DraftTimelineView extends AbstractDraftView {
         Div actions = new Div();
         actions.addClassName("links");
         if (number > 1) {
-            actions.add(compareLink(new ModelRevisionRef.DraftRevision(draft.id(), number - 1), revision, "timeline.compare.before"));
+            actions.add(compareLink(
+                    new ModelRevisionRef.DraftRevision(draft.id(), number - 1), revision, "timeline.compare.before"));
         }
         if (number < draft.draft().revision()) {
             actions.add(compareLink(revision, draft.draft().latestRevision(), "timeline.compare.now"));

@@ -8,12 +8,11 @@ import java.util.function.Supplier;
 import org.chancery.console.security.CurrentUser;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelRevisionRef;
 
 /** Creates a draft from imported files. For an active service, they are applied on top of its existing files. */
 class ImportDraftForm extends NewDraftForm {
-
 
     private final transient WorkbenchContext context;
     private final transient Consumer<Supplier<String>> createAndOpen;

@@ -33,7 +33,8 @@ record ImportedFile(String text, List<Note> notes) {
             Map.entry("http://operaton.org/schema/1.0/dmn", "http://camunda.org/schema/1.0/dmn"));
 
     /** XML 1.0 §4.3.3. */
-    private static final Pattern ENCODING_DECLARATION = Pattern.compile("^(<\\?xml[^>]*?encoding\\s*=\\s*[\"'])([\\w.-]+)");
+    private static final Pattern ENCODING_DECLARATION =
+            Pattern.compile("^(<\\?xml[^>]*?encoding\\s*=\\s*[\"'])([\\w.-]+)");
 
     private static final int MAX_DECLARATION_LENGTH = 200;
 

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.chancery.console.security.CurrentUser;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -39,7 +39,8 @@ class ModelExportController {
 
     @GetMapping("/exports/model.zip")
     ResponseEntity<byte[]> archive(@RequestParam String edition) throws IOException {
-        ModelRevisionRef ref = ModelRevisionRef.parse(edition).orElseThrow(() -> new EngineException.NotFound("model", edition));
+        ModelRevisionRef ref =
+                ModelRevisionRef.parse(edition).orElseThrow(() -> new EngineException.NotFound("model", edition));
         ModelFiles files = engine.workbench().drafts().files(CurrentUser.actor(), ref);
         String name = switch (ref) {
             case ModelRevisionRef.DeployedVersion version -> version.service() + "-v" + version.version();

@@ -13,7 +13,6 @@ import org.chancery.engine.DraftService;
 /** Accepts uploaded files or archives, and lists them with any conversions applied. */
 class ModelFilePicker extends Div {
 
-
     private final UnorderedList fileList = new UnorderedList();
     private final Div errorArea = new Div();
     private transient ImportedFileSet imported = ImportedFileSet.EMPTY;
@@ -53,8 +52,8 @@ class ModelFilePicker extends Div {
         imported.files().forEach((file, one) -> {
             ListItem item = new ListItem(new Code(file));
             one.notes()
-                    .forEach(note -> item.add(
-                            new Span(" " + getTranslation("workbench.import." + note.code(), note.detail()))));
+                    .forEach(note ->
+                            item.add(new Span(" " + getTranslation("workbench.import." + note.code(), note.detail()))));
             fileList.add(item);
         });
     }

@@ -10,7 +10,6 @@ import org.chancery.engine.DraftService;
 /** Reads uploads into memory, enforcing the size limits on the server. */
 final class ModelUploadHandler implements UploadHandler {
 
-
     private final transient BiConsumer<String, byte[]> onFile;
     private final transient Runnable onTooLarge;
 

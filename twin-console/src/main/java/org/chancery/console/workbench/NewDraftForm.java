@@ -11,7 +11,6 @@ import org.chancery.engine.DraftService;
 /** Base class of the forms that create a draft. Each has a description, input fields and a submit button. */
 abstract class NewDraftForm extends Section {
 
-
     final Div fields = new Div();
     final NativeButton button;
 

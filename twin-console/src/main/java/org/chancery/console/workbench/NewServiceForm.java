@@ -29,7 +29,9 @@ class NewServiceForm extends NewDraftForm {
 
     @Override
     void submit() {
-        if (!validate(title, "[^\\p{Cntrl}]+", "name") || !validate(key, CODE, "key") || !validate(office, CODE, "office")) {
+        if (!validate(title, "[^\\p{Cntrl}]+", "name")
+                || !validate(key, CODE, "key")
+                || !validate(office, CODE, "office")) {
             return;
         }
         if (context.activeVersion(key.value()).isPresent()) {
@@ -42,8 +44,7 @@ class NewServiceForm extends NewDraftForm {
                         CurrentUser.actor(),
                         key.value(),
                         title.value(),
-                        template
-                                .createFiles(key.value(), title.value(), office.value())
+                        template.createFiles(key.value(), title.value(), office.value())
                                 .texts()));
     }
 }

@@ -5,16 +5,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.security.DisplayNameResolver;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.WorkbenchServices;
 
@@ -56,7 +56,8 @@ public record WorkbenchContext(
     }
 
     public String personName(String personId, Locale locale) {
-        return people.name(personId, locale).orElseGet(() -> texts.getTranslation(people.placeholderKey(personId), locale));
+        return people.name(personId, locale)
+                .orElseGet(() -> texts.getTranslation(people.placeholderKey(personId), locale));
     }
 
     /** Returns the latest version of a process, if any. */

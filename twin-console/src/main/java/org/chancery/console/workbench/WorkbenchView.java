@@ -14,23 +14,22 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.chancery.console.security.CurrentUser;
 import org.chancery.console.release.PendingReleasesPanel;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.DataTable;
-import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.DraftService.Draft;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ModelService;
 
 /** The analyst's start page: the list of drafts and the three forms that create one. */
 @Route("workbench")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class WorkbenchView extends AbstractConsoleView {
-
 
     private final transient WorkbenchContext context;
     private final transient Actor actor = CurrentUser.actor();
@@ -44,7 +43,12 @@ public class WorkbenchView extends AbstractConsoleView {
         addClassNames("wide", "workbench-list");
         Paragraph lead = new Paragraph(t("workbench.lead"));
         lead.addClassName("lead");
-        add(new H1(t("workbench.title")), lead, new PendingReleasesPanel(context), new H2(t("workbench.drafts")), drafts);
+        add(
+                new H1(t("workbench.title")),
+                lead,
+                new PendingReleasesPanel(context),
+                new H2(t("workbench.drafts")),
+                drafts);
         if (WorkbenchContext.canEdit(actor)) {
             Div forms = new Div(
                     new ChangeServiceForm(context, activeVersions(), this::createAndOpen),

@@ -30,12 +30,15 @@ final class AlertGrouper {
      */
     void assignSubjects(List<DeviceRuleTracker> active, Instant now) {
         recentAlertExpiries.removeIf(now::isAfter);
-        List<DeviceRuleTracker> candidates = active.stream().filter(tracker -> !hasOwnAlert(tracker)).toList();
+        List<DeviceRuleTracker> candidates =
+                active.stream().filter(tracker -> !hasOwnAlert(tracker)).toList();
         if (candidates.isEmpty()) {
             return;
         }
-        int limit =
-                candidates.stream().mapToInt(tracker -> tracker.config.maxIndividualAlerts()).min().orElseThrow();
+        int limit = candidates.stream()
+                .mapToInt(tracker -> tracker.config.maxIndividualAlerts())
+                .min()
+                .orElseThrow();
         if (candidates.size() + recentAlertExpiries.size() > limit) {
             extendGrouping(candidates.getFirst(), now);
         }
@@ -48,8 +51,9 @@ final class AlertGrouper {
                 tracker.subject = device.id();
                 recentAlertExpiries.add(now.plus(tracker.threshold.lookback()));
             } else {
-                tracker.subject =
-                        device.links(CityVocabulary.IN_DISTRICT).stream().findFirst().orElse(NO_DISTRICT);
+                tracker.subject = device.links(CityVocabulary.IN_DISTRICT).stream()
+                        .findFirst()
+                        .orElse(NO_DISTRICT);
             }
         }
     }

@@ -55,7 +55,13 @@ final class AlertReconciler {
     private record PendingAlert(RuleBreach breach, String evidenceHash) {}
 
     /** @param repeat requests another pass */
-    AlertReconciler(AlertService alerts, TwinJournal journal, EvidenceCollector evidenceCollector, InstantSource clock, Executor executor, Runnable repeat) {
+    AlertReconciler(
+            AlertService alerts,
+            TwinJournal journal,
+            EvidenceCollector evidenceCollector,
+            InstantSource clock,
+            Executor executor,
+            Runnable repeat) {
         this.alerts = alerts;
         this.journal = journal;
         this.evidenceCollector = evidenceCollector;
@@ -77,14 +83,16 @@ final class AlertReconciler {
                 .filter(breach -> !busy.contains(breach.key()))
                 .sorted(Comparator.comparing(breach -> breach.config().priority()))
                 .forEach(breach -> nextAction(breach, active.get(breach.key()))
-                        .ifPresent(action -> submit(breach.key(), breach.config().rule(), action)));
+                        .ifPresent(
+                                action -> submit(breach.key(), breach.config().rule(), action)));
         active.forEach((key, alert) -> AlertRule.of(key.rule())
                 .filter(rule -> snapshot.evaluatedServices().contains(rule.service()))
                 .filter(rule -> !snapshot.breaches().containsKey(key) && !busy.contains(key))
                 .ifPresent(rule -> submit(
                         key,
                         rule,
-                        () -> alerts.clear(TWIN, alert.id(), snapshot.recovered().contains(key)))));
+                        () -> alerts.clear(
+                                TWIN, alert.id(), snapshot.recovered().contains(key)))));
         Set<Key> ended = new HashSet<>(snapshot.recovered());
         ended.removeAll(active.keySet());
         ended.removeAll(busy);
@@ -96,7 +104,8 @@ final class AlertReconciler {
         if (alert == null) {
             return Optional.of(() -> openCase(breach, alerts.get(TWIN, raise(breach))));
         }
-        if (alert.members().size() < AlertService.MAX_MEMBERS && !alert.members().containsAll(breach.members())) {
+        if (alert.members().size() < AlertService.MAX_MEMBERS
+                && !alert.members().containsAll(breach.members())) {
             return Optional.of(() -> {
                 alerts.addMembers(TWIN, alert.id(), breach.members());
                 if (breach.grouped()) {
@@ -110,7 +119,8 @@ final class AlertReconciler {
     /** Commits the evidence first, so that no alert references evidence that a node could lack. */
     private String raise(RuleBreach breach) {
         if (!pendingAlerts.containsKey(breach.key())) {
-            TwinEvent.DocumentStored evidence = evidenceCollector.collect(breach, clock.instant()).toEvent();
+            TwinEvent.DocumentStored evidence =
+                    evidenceCollector.collect(breach, clock.instant()).toEvent();
             journal.append(List.of(evidence));
             pendingAlerts.put(breach.key(), new PendingAlert(breach, evidence.key()));
         }
@@ -150,11 +160,14 @@ final class AlertReconciler {
                 && alert.nextCase()
                         .filter(from -> !clock.instant().isBefore(from))
                         .isPresent();
-        return breach.opensCase() && (alert.caseNumber().isEmpty() || repeat) && alert.state() != AlertService.State.SILENCED;
+        return breach.opensCase()
+                && (alert.caseNumber().isEmpty() || repeat)
+                && alert.state() != AlertService.State.SILENCED;
     }
 
     private void submit(Key key, AlertRule rule, Runnable action) {
-        if (inFlight.size() >= (rule.service() == AlertCaseType.IOT ? MAX_CONCURRENT - RESERVED_SLOTS : MAX_CONCURRENT)) {
+        if (inFlight.size()
+                >= (rule.service() == AlertCaseType.IOT ? MAX_CONCURRENT - RESERVED_SLOTS : MAX_CONCURRENT)) {
             return;
         }
         inFlight.add(key);

@@ -10,7 +10,12 @@ import org.chancery.twin.CityVocabulary;
 
 /** The alert rules. Only traffic and air rules lead to device commands, and they use only trusted readings. */
 enum AlertRule {
-    CONGESTION(AlertCaseType.CTT, CityVocabulary.OCCUPANCY, CityVocabulary.QUEUE, CityVocabulary.SPEED, CityVocabulary.TRAVEL_TIME),
+    CONGESTION(
+            AlertCaseType.CTT,
+            CityVocabulary.OCCUPANCY,
+            CityVocabulary.QUEUE,
+            CityVocabulary.SPEED,
+            CityVocabulary.TRAVEL_TIME),
     POLLUTION(AlertCaseType.CTE, CityVocabulary.AQI, CityVocabulary.PM25),
     LAMP_DARK(AlertCaseType.IOT, CityVocabulary.POWER),
     LAMP_BY_DAY(AlertCaseType.IOT, CityVocabulary.POWER),
@@ -69,7 +74,8 @@ enum AlertRule {
                         && device.value(CityVocabulary.ENTRY).equals(Optional.of(true))
                         && !device.links(CityVocabulary.ON_CORRIDOR).isEmpty();
             case POLLUTION ->
-                !device.isPersonal() && !device.links(CityVocabulary.IN_DISTRICT).isEmpty();
+                !device.isPersonal()
+                        && !device.links(CityVocabulary.IN_DISTRICT).isEmpty();
             default -> !device.isPersonal();
         };
     }

@@ -18,11 +18,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
-import org.chancery.twin.TwinEvent;
 import org.chancery.twin.KnowledgeGraph;
+import org.chancery.twin.TwinConfig;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinJournal;
 import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.TwinConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,15 +83,21 @@ public final class AlertRuleEngine implements AutoCloseable {
     private long lastSweepNanos;
 
     /** @param readModel the unfiltered read model, since personal devices are also checked for silence */
-    public AlertRuleEngine(TwinConfig config, Engine engine, TwinJournal journal, TwinReadModel readModel, KnowledgeGraph graph) {
+    public AlertRuleEngine(
+            TwinConfig config, Engine engine, TwinJournal journal, TwinReadModel readModel, KnowledgeGraph graph) {
         this.config = config;
         this.engine = engine;
         this.services = engine.city();
         this.journal = journal;
         this.readModel = readModel;
         this.deploymentDeadline = config.clock().instant().plus(DEPLOYMENT_GRACE);
-        this.reconciler =
-                new AlertReconciler(services.alerts(), journal, new EvidenceCollector(readModel, graph), config.clock(), executor, reconcileLoop::wake);
+        this.reconciler = new AlertReconciler(
+                services.alerts(),
+                journal,
+                new EvidenceCollector(readModel, graph),
+                config.clock(),
+                executor,
+                reconcileLoop::wake);
         this.subscription = journal.subscribe(this::enqueue);
         tableLoop.start(executor, POLL_INTERVAL, this::reloadTables);
         detectionLoop.start(executor, SWEEP_INTERVAL, this::detect);
@@ -108,8 +114,10 @@ public final class AlertRuleEngine implements AutoCloseable {
     /** Runs on every node, so that a new leader has a valid table even if the active version is broken. */
     private void reloadTables() {
         AlertRuleTables before = tables;
-        tables = before.reload(services.cityCases()::evaluateDecision, config.clock().instant().isAfter(deploymentDeadline));
-        if (!tables.errors().equals(before.errors()) || System.nanoTime() - lastErrorLogNanos > ERROR_LOG_INTERVAL.toNanos()) {
+        tables = before.reload(
+                services.cityCases()::evaluateDecision, config.clock().instant().isAfter(deploymentDeadline));
+        if (!tables.errors().equals(before.errors())
+                || System.nanoTime() - lastErrorLogNanos > ERROR_LOG_INTERVAL.toNanos()) {
             lastErrorLogNanos = System.nanoTime();
             tables.errors()
                     .forEach((decision, error) -> LOG.error(
@@ -148,7 +156,9 @@ public final class AlertRuleEngine implements AutoCloseable {
         Instant now = config.clock().instant();
         for (QueuedEvents next; listening && (next = poll()) != null; ) {
             Instant at = next.at();
-            next.events().stream().filter(event -> !backfilled.contains(event)).forEach(event -> detector.accept(event, at));
+            next.events().stream()
+                    .filter(event -> !backfilled.contains(event))
+                    .forEach(event -> detector.accept(event, at));
             publishSnapshot(at);
         }
         publishSnapshot(now);

@@ -36,7 +36,8 @@ record AlertRuleTables(Map<AlertCaseType, Table> valid, Map<String, String> erro
         Map<String, String> newErrors = new TreeMap<>();
         for (AlertCaseType service : AlertCaseType.values()) {
             try {
-                int version = evaluate(decide, service, service.deviceTypes().getFirst()).version();
+                int version = evaluate(decide, service, service.deviceTypes().getFirst())
+                        .version();
                 if (!valid.containsKey(service) || valid.get(service).version() != version) {
                     load(decide, service, version).ifPresent(table -> loaded.put(service, table));
                 }
@@ -93,7 +94,8 @@ record AlertRuleTables(Map<AlertCaseType, Table> valid, Map<String, String> erro
         }
     }
 
-    private static DecisionResult evaluate(BiFunction<String, Map<String, Object>, DecisionResult> decide, AlertCaseType service, String type) {
+    private static DecisionResult evaluate(
+            BiFunction<String, Map<String, Object>, DecisionResult> decide, AlertCaseType service, String type) {
         return decide.apply(service.decision(), Map.of("deviceType", type));
     }
 }

@@ -19,9 +19,9 @@ import java.util.function.Function;
 import org.chancery.engine.AlertService;
 import org.chancery.rules.ThresholdWindow.Status;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
 import org.chancery.twin.IngestFault;
 import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinEvent;
 
 /**
  * Detects breaches in events, using one version of the rule tables. Needs no clock or engine, and never blocks. Not
@@ -51,7 +51,10 @@ final class BreachDetector {
      * @param evaluatedServices the services with a loaded table; alerts of other services must be left unchanged
      * @param recovered breaches that ended because readings recovered; any other absent breach ended for lack of data
      */
-    record Snapshot(Set<AlertCaseType> evaluatedServices, Map<RuleBreach.Key, RuleBreach> breaches, Set<RuleBreach.Key> recovered) {
+    record Snapshot(
+            Set<AlertCaseType> evaluatedServices,
+            Map<RuleBreach.Key, RuleBreach> breaches,
+            Set<RuleBreach.Key> recovered) {
 
         /** Returns whether both snapshots have the same devices in the same alerts. */
         boolean hasSameMembers(Snapshot other) {
@@ -63,7 +66,8 @@ final class BreachDetector {
         }
     }
 
-    BreachDetector(AlertRuleTables tables, Function<String, Optional<CityEntity>> entities, ZoneId zone, Instant startedAt) {
+    BreachDetector(
+            AlertRuleTables tables, Function<String, Optional<CityEntity>> entities, ZoneId zone, Instant startedAt) {
         this.tables = tables;
         this.entities = entities;
         this.zone = zone;
@@ -87,7 +91,8 @@ final class BreachDetector {
 
     void accept(TwinEvent event, Instant now) {
         switch (event) {
-            case SensorReading reading -> device(reading.device()).ifPresent(it -> it.accept(reading, now, changed::add));
+            case SensorReading reading ->
+                device(reading.device()).ifPresent(it -> it.accept(reading, now, changed::add));
             case IngestFault fault -> device(fault.device()).ifPresent(it -> it.accept(fault, changed::add));
             case TwinEvent.EntityUpserted(CityEntity entity)
             when devices.containsKey(entity.id()) -> {
@@ -142,7 +147,9 @@ final class BreachDetector {
             }
             tracker.subject = null;
         }
-        stale |= tracker.isPendingOrBreached() ? active.add(tracker) || tracker.status() != before : active.remove(tracker);
+        stale |= tracker.isPendingOrBreached()
+                ? active.add(tracker) || tracker.status() != before
+                : active.remove(tracker);
     }
 
     private Map<RuleBreach.Key, RuleBreach> findBreaches(Instant now) {

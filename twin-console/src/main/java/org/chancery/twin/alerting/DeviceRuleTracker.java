@@ -31,7 +31,9 @@ final class DeviceRuleTracker {
         this.config = config;
         AlertThreshold configured = config.threshold();
         long silence = Math.clamp(
-                MAX_MISSED_REPORTS * device.period().toSeconds(), configured.silence().toSeconds(), AlertThreshold.MAX_DURATION.toSeconds());
+                MAX_MISSED_REPORTS * device.period().toSeconds(),
+                configured.silence().toSeconds(),
+                AlertThreshold.MAX_DURATION.toSeconds());
         this.threshold = new AlertThreshold(
                 configured.measure(),
                 configured.raise(),
@@ -69,7 +71,8 @@ final class DeviceRuleTracker {
             value = now.getEpochSecond() - device.lastSeen().getEpochSecond();
             double observedSilence = Math.min(value, now.getEpochSecond() - since.getEpochSecond());
             if (status != Status.BREACHED || value <= limit()) {
-                boolean debounced = observedSilence > limit() + threshold.debounce().toSeconds();
+                boolean debounced =
+                        observedSilence > limit() + threshold.debounce().toSeconds();
                 status = debounced ? Status.BREACHED : observedSilence > limit() ? Status.STIRRED : Status.CALM;
             }
         }

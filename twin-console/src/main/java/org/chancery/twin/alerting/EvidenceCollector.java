@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.chancery.twin.CityEntity;
 import org.chancery.twin.AlertEvidence;
 import org.chancery.twin.AlertEvidence.Series;
+import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestFault;
 import org.chancery.twin.KnowledgeGraph;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinReadModel;
 
 /** Collects the {@link AlertEvidence} for a breach. Its size is limited, because it is stored as one journal event. */
 record EvidenceCollector(TwinReadModel readModel, KnowledgeGraph graph) {
@@ -65,7 +65,8 @@ record EvidenceCollector(TwinReadModel readModel, KnowledgeGraph graph) {
     }
 
     /** @param attribute empty for all reported attributes */
-    private List<Series> loadSeries(List<CityEntity> devices, String attribute, Instant from, Instant until, int totalLimit) {
+    private List<Series> loadSeries(
+            List<CityEntity> devices, String attribute, Instant from, Instant until, int totalLimit) {
         List<Series> all = new ArrayList<>();
         for (CityEntity device : devices.stream().filter(it -> !it.isPersonal()).toList()) {
             List<String> attributes = attribute.isEmpty()
@@ -73,7 +74,9 @@ record EvidenceCollector(TwinReadModel readModel, KnowledgeGraph graph) {
                             .sorted()
                             .limit(MAX_ATTRIBUTES)
                             .toList()
-                    : attribute.equals(CityVocabulary.POWER) ? List.of(attribute, CityVocabulary.SWITCH) : List.of(attribute);
+                    : attribute.equals(CityVocabulary.POWER)
+                            ? List.of(attribute, CityVocabulary.SWITCH)
+                            : List.of(attribute);
             for (String name : attributes) {
                 int limit = totalLimit / devices.size() / attributes.size();
                 List<SensorReading> found = readModel.readings(device.id(), name, from, until, limit + 1);

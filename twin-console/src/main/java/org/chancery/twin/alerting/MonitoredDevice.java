@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestFault;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
 
 /** A monitored device. Routes its readings and faults to the rules that they count towards. */
 final class MonitoredDevice {
@@ -37,7 +37,9 @@ final class MonitoredDevice {
     void update(CityEntity updated, List<AlertRuleConfig> typeConfigs) {
         entity = updated;
         configs.clear();
-        typeConfigs.stream().filter(config -> config.rule().appliesTo(updated)).forEach(config -> configs.put(config.rule(), config));
+        typeConfigs.stream()
+                .filter(config -> config.rule().appliesTo(updated))
+                .forEach(config -> configs.put(config.rule(), config));
         trackers.values().removeIf(tracker -> tracker.config != configs.get(tracker.config.rule()));
     }
 
@@ -51,7 +53,8 @@ final class MonitoredDevice {
     /** @param onChange called for each tracker that must be re-evaluated */
     void accept(SensorReading reading, Instant now, Consumer<DeviceRuleTracker> onChange) {
         if (reading.quality() == ReadingQuality.LATE) {
-            return; // not counted for liveness either, or a gateway that delays everything would silently disable the rules
+            return; // not counted for liveness either, or a gateway that delays everything would silently disable the
+            // rules
         }
         markSeen(reading.at().isBefore(now) && reading.quality().isTimely() ? reading.at() : now, onChange);
         if (checkMeterDecrease(reading, onChange)) {
@@ -80,7 +83,9 @@ final class MonitoredDevice {
     private void markSeen(Instant at, Consumer<DeviceRuleTracker> onChange) {
         if (lastSeen == null || at.isAfter(lastSeen)) {
             lastSeen = at;
-            tracker(AlertRule.SILENT).filter(DeviceRuleTracker::isPendingOrBreached).ifPresent(onChange);
+            tracker(AlertRule.SILENT)
+                    .filter(DeviceRuleTracker::isPendingOrBreached)
+                    .ifPresent(onChange);
         }
     }
 
@@ -90,7 +95,8 @@ final class MonitoredDevice {
         }
         if (reading.value() instanceof Double value) {
             for (AlertRuleConfig config : configs.values()) {
-                if (config.rule() != AlertRule.METER_BACKWARDS && config.attribute().equals(reading.attribute())) {
+                if (config.rule() != AlertRule.METER_BACKWARDS
+                        && config.attribute().equals(reading.attribute())) {
                     add(config.rule(), reading.at(), value, onChange);
                 }
             }
@@ -156,7 +162,8 @@ final class MonitoredDevice {
     /** Returns the rule's tracker; empty if the rule does not apply to this device. */
     Optional<DeviceRuleTracker> tracker(AlertRule rule) {
         AlertRuleConfig config = configs.get(rule);
-        return Optional.ofNullable(config == null ? null : trackers.computeIfAbsent(rule, same -> new DeviceRuleTracker(this, config)));
+        return Optional.ofNullable(
+                config == null ? null : trackers.computeIfAbsent(rule, same -> new DeviceRuleTracker(this, config)));
     }
 
     boolean has(DeviceRuleTracker tracker) {

@@ -10,7 +10,14 @@ import java.util.List;
  * @param grouped whether it groups too many devices for individual alerts; if so, no case is opened automatically
  * @param lookback how far back readings are relevant
  */
-record RuleBreach(Key key, AlertRuleConfig config, List<String> members, double value, double threshold, boolean grouped, Duration lookback) {
+record RuleBreach(
+        Key key,
+        AlertRuleConfig config,
+        List<String> members,
+        double value,
+        double threshold,
+        boolean grouped,
+        Duration lookback) {
 
     /**
      * Identifies a breach; at most one alert is active per key.

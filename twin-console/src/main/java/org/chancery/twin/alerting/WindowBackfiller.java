@@ -8,11 +8,11 @@ import java.util.Comparator;
 import java.util.List;
 import org.chancery.rules.AlertThreshold;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.TwinReadModel;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinEvent;
+import org.chancery.twin.TwinReadModel;
 
 /**
  * Backfills the windows of a new {@link BreachDetector}. An hour of data for every device would be millions of
@@ -40,10 +40,12 @@ record WindowBackfiller(TwinReadModel readModel) {
                 last.forEach(reading -> replayed.add(redact(reading)));
             } else if (!last.isEmpty()) {
                 detector.device(entity.id())
-                        .ifPresent(device -> replayed.addAll(loadReadings(device, last, now, replayed.size() < MAX_READINGS)));
+                        .ifPresent(device ->
+                                replayed.addAll(loadReadings(device, last, now, replayed.size() < MAX_READINGS)));
             }
         }
-        replayed.addAll(readModel.faults("", now.minus(AlertThreshold.MAX_DURATION), queryEnd(now), MAX_PER_ATTRIBUTE * 10)
+        replayed.addAll(readModel
+                .faults("", now.minus(AlertThreshold.MAX_DURATION), queryEnd(now), MAX_PER_ATTRIBUTE * 10)
                 .reversed());
         replayed.forEach(event -> detector.accept(event, now));
         return replayed;
@@ -54,8 +56,10 @@ record WindowBackfiller(TwinReadModel readModel) {
         return new SensorReading(it.device(), it.attribute(), it.at(), "", it.sequence(), ReadingQuality.SEALED);
     }
 
-    private List<SensorReading> loadReadings(MonitoredDevice device, Collection<SensorReading> last, Instant now, boolean withinLimit) {
-        boolean triggersCommands = device.configs().stream().anyMatch(config -> config.rule().service() != AlertCaseType.IOT);
+    private List<SensorReading> loadReadings(
+            MonitoredDevice device, Collection<SensorReading> last, Instant now, boolean withinLimit) {
+        boolean triggersCommands =
+                device.configs().stream().anyMatch(config -> config.rule().service() != AlertCaseType.IOT);
         Duration lookback = device.configs().stream()
                 .map(config -> config.threshold().lookback())
                 .max(Comparator.naturalOrder())

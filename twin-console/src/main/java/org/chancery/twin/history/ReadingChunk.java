@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.zip.CRC32;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.journal.BinaryEncoder;
 import org.chancery.twin.journal.BinaryDecoder;
+import org.chancery.twin.journal.BinaryEncoder;
 
 /** The delta-encoded readings of one series in one segment. Not thread-safe. */
 final class ReadingChunk {
@@ -64,7 +64,12 @@ final class ReadingChunk {
             all.add(new TwinHistoryStore.IndexedReading(
                     entry,
                     new SensorReading(
-                            series.device(), series.attribute(), when, in.readValue(), sequence, QUALITIES[in.readInt()])));
+                            series.device(),
+                            series.attribute(),
+                            when,
+                            in.readValue(),
+                            sequence,
+                            QUALITIES[in.readInt()])));
         }
         return all;
     }

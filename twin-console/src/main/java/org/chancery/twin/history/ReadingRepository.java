@@ -44,22 +44,28 @@ final class ReadingRepository {
 
     /** @param recordedAt the arrival time, in epoch milliseconds */
     void add(long entry, long recordedAt, SensorReading reading) {
-        ReadingChunk chunk = openChunks.computeIfAbsent(new SeriesKey(reading.device(), reading.attribute()), series -> new ReadingChunk());
+        ReadingChunk chunk = openChunks.computeIfAbsent(
+                new SeriesKey(reading.device(), reading.attribute()), series -> new ReadingChunk());
         chunk.add(entry, reading);
-        chunk.hasOutliers |= chunk.lastTimestamp() < recordedAt - OUTLIER_THRESHOLD_MILLIS || chunk.lastTimestamp() > recordedAt + OUTLIER_THRESHOLD_MILLIS;
+        chunk.hasOutliers |= chunk.lastTimestamp() < recordedAt - OUTLIER_THRESHOLD_MILLIS
+                || chunk.lastTimestamp() > recordedAt + OUTLIER_THRESHOLD_MILLIS;
     }
 
     void flushSegment(long segment) {
         Map<Long, ReadingChunk> bySeriesId = new TreeMap<>();
-        openChunks.forEach((series, chunk) -> bySeriesId.put(findSeriesId(series).orElseGet(() -> insertSeries(series)), chunk));
+        openChunks.forEach(
+                (series, chunk) -> bySeriesId.put(findSeriesId(series).orElseGet(() -> insertSeries(series)), chunk));
         bySeriesId.forEach((series, chunk) -> {
             byte[] packed = chunk.toBytes();
-            database.update("insert into runs values (?, ?, ?, ?)", segment, series, ReadingChunk.checksum(packed), packed);
+            database.update(
+                    "insert into runs values (?, ?, ?, ?)", segment, series, ReadingChunk.checksum(packed), packed);
             if (chunk.hasOutliers) {
-                database.update("insert into strays values (?, ?, ?, ?)", series, chunk.latest, segment, chunk.earliest);
+                database.update(
+                        "insert into strays values (?, ?, ?, ?)", series, chunk.latest, segment, chunk.earliest);
             }
         });
-        List<ReadingChunk> regular = openChunks.values().stream().filter(chunk -> !chunk.hasOutliers).toList();
+        List<ReadingChunk> regular =
+                openChunks.values().stream().filter(chunk -> !chunk.hasOutliers).toList();
         if (!regular.isEmpty()) {
             database.update(
                     "insert into spans values (?, ?, ?)",
@@ -87,7 +93,8 @@ final class ReadingRepository {
     List<IndexedReading> findBetween(SeriesKey series, long from, long until, int limit) {
         NavigableSet<IndexedReading> newest = new TreeSet<>(BY_TIME);
         Optional.ofNullable(openChunks.get(series))
-                .ifPresent(chunk -> collectNewest(newest, ReadingChunk.decode(series, chunk.toBytes()), from, until, limit));
+                .ifPresent(chunk ->
+                        collectNewest(newest, ReadingChunk.decode(series, chunk.toBytes()), from, until, limit));
         findSeriesId(series).ifPresent(seriesId -> {
             for (Span span : findSpans(seriesId, from, until)) {
                 if (newest.size() == limit && span.latest() < millis(newest.first())) {
@@ -119,7 +126,8 @@ final class ReadingRepository {
         return ReadingChunk.decode(series, packed);
     }
 
-    private static void collectNewest(NavigableSet<IndexedReading> newest, List<IndexedReading> chunk, long from, long until, int limit) {
+    private static void collectNewest(
+            NavigableSet<IndexedReading> newest, List<IndexedReading> chunk, long from, long until, int limit) {
         for (IndexedReading indexed : chunk) {
             if (millis(indexed) >= from && millis(indexed) < until && newest.add(indexed) && newest.size() > limit) {
                 newest.pollFirst();

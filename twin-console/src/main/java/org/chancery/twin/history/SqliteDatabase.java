@@ -127,7 +127,8 @@ final class SqliteDatabase implements AutoCloseable {
     /** Distinguishes corruption (a missing table, an invalid page) from transient errors (a full disk, a lock). */
     private static RuntimeException translate(SQLException e) {
         return switch (SQLiteErrorCode.getErrorCode(e.getErrorCode())) {
-            case SQLITE_CORRUPT, SQLITE_NOTADB, SQLITE_ERROR, SQLITE_CONSTRAINT -> new TwinHistoryStore.CorruptedException(e);
+            case SQLITE_CORRUPT, SQLITE_NOTADB, SQLITE_ERROR, SQLITE_CONSTRAINT ->
+                new TwinHistoryStore.CorruptedException(e);
             default -> new TwinHistoryStore.UnavailableException(e);
         };
     }

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.IngestFault;
 import org.chancery.twin.DeviceCommand;
+import org.chancery.twin.IngestFault;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.journal.TwinEventCodec;
 
 /**
@@ -85,13 +85,14 @@ public final class TwinHistoryStore implements AutoCloseable {
         database = new SqliteDatabase(directory.resolve(FILE));
         readings = new ReadingRepository(database);
         try {
-            int version =
-                    database.queryFirst("pragma user_version", row -> row.getInt(1)).orElseThrow();
+            int version = database.queryFirst("pragma user_version", row -> row.getInt(1))
+                    .orElseThrow();
             if (version == 0) {
                 database.executeScript(SCHEMA + "pragma user_version = " + SCHEMA_VERSION);
                 database.commit();
             } else if (version != SCHEMA_VERSION) {
-                throw new CorruptedException(new IllegalStateException("the history file was written by another version"));
+                throw new CorruptedException(
+                        new IllegalStateException("the history file was written by another version"));
             }
         } catch (RuntimeException e) {
             database.close();
@@ -228,17 +229,20 @@ public final class TwinHistoryStore implements AutoCloseable {
         return database.query("select id, entry from personal", row -> Map.entry(row.getString(1), row.getLong(2)));
     }
 
-    public synchronized List<IndexedReading> readings(String device, String attribute, Instant from, Instant until, int limit) {
+    public synchronized List<IndexedReading> readings(
+            String device, String attribute, Instant from, Instant until, int limit) {
         return limit <= 0
                 ? List.of()
-                : readings.findBetween(new SeriesKey(device, attribute), ceilingMillis(from), ceilingMillis(until), limit);
+                : readings.findBetween(
+                        new SeriesKey(device, attribute), ceilingMillis(from), ceilingMillis(until), limit);
     }
 
     /**
      * @param device empty for all devices
      * @param includePersonal whether to include faults of personal devices
      */
-    public synchronized List<IngestFault> faults(String device, Instant from, Instant until, int limit, boolean includePersonal) {
+    public synchronized List<IngestFault> faults(
+            String device, Instant from, Instant until, int limit, boolean includePersonal) {
         return database.query(
                 "select event from faults where " + (device.isEmpty() ? "?1 = ''" : "device = ?1")
                         + " and at >= ?2 and at < ?3 and (?4 or device not in (select id from personal))"
@@ -270,11 +274,16 @@ public final class TwinHistoryStore implements AutoCloseable {
 
     public synchronized Optional<String> document(String collection, String key) {
         return database.queryFirst(
-                "select event from kept where shelf = ? and key = ?", row -> decodeText(row.getBytes(1)), collection, key);
+                "select event from kept where shelf = ? and key = ?",
+                row -> decodeText(row.getBytes(1)),
+                collection,
+                key);
     }
 
     private static String decodeText(byte[] stored) {
-        return ((TwinEvent.DocumentStored) TwinEventCodec.decodeAll(stored).getFirst()).text().orElseThrow();
+        return ((TwinEvent.DocumentStored) TwinEventCodec.decodeAll(stored).getFirst())
+                .text()
+                .orElseThrow();
     }
 
     /** Converts to epoch milliseconds without overflow, even for {@link Instant#MIN} and {@link Instant#MAX}. */

@@ -73,7 +73,8 @@ final class DeviceCommandHandler {
     }
 
     private void respond(DeviceMessage command, Map<String, String> content) {
-        uplink.accept(DeviceMessage.of(DeviceMessage.Kind.ANSWER, command.device(), command.number(), clock.instant(), content)
+        uplink.accept(DeviceMessage.of(
+                        DeviceMessage.Kind.ANSWER, command.device(), command.number(), clock.instant(), content)
                 .sign(keys.get(command.device())));
     }
 }

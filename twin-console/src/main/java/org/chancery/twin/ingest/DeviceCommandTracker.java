@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.DeviceCommand.Stage;
 import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinReadModel;
 
 /**
  * Tracks the device commands that callers are waiting for. A command's number is the time it was first sent, and is
@@ -53,7 +53,8 @@ final class DeviceCommandTracker {
     }
 
     void submit(Request request) {
-        List<CompletableFuture<DeviceCommand>> callers = callersById.computeIfAbsent(request.id(), id -> new ArrayList<>());
+        List<CompletableFuture<DeviceCommand>> callers =
+                callersById.computeIfAbsent(request.id(), id -> new ArrayList<>());
         callers.add(request.result());
         if (callers.size() > 1) {
             return;
@@ -76,15 +77,23 @@ final class DeviceCommandTracker {
                 .map(before -> before.at().plusMillis(1))
                 .reduce(Instant.ofEpochMilli(clock.millis()), (one, other) -> one.isAfter(other) ? one : other);
         DeviceCommand sent = new DeviceCommand(
-                request.id(), request.caseNumber(), request.device(), request.attribute(), request.value(), Stage.SENT, at, "");
+                request.id(),
+                request.caseNumber(),
+                request.device(),
+                request.attribute(),
+                request.value(),
+                Stage.SENT,
+                at,
+                "");
         return keys.find(request.device()).isPresent() ? sent : sent.withStage(Stage.NOT_APPLIED, at, "not-enrolled");
     }
 
     /** @return whether the response is well-formed; a response to a finished command is valid but has no effect */
     boolean onResponse(DeviceMessage response) {
-        Optional<Map<String, Object>> content =
-                response.content().filter(fields -> fields.get("stage") instanceof String stage && STAGES.contains(stage));
-        content.ifPresent(fields -> pendingFor(response.device()).forEach(command -> command.onResponse(response, fields)));
+        Optional<Map<String, Object>> content = response.content()
+                .filter(fields -> fields.get("stage") instanceof String stage && STAGES.contains(stage));
+        content.ifPresent(
+                fields -> pendingFor(response.device()).forEach(command -> command.onResponse(response, fields)));
         return content.isPresent();
     }
 

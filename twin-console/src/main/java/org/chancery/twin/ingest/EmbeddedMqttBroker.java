@@ -109,7 +109,8 @@ final class EmbeddedMqttBroker implements IngestBroker {
      */
     void onAuthenticated(MqttConnectionHandler connection) {
         unauthenticated.remove(connection);
-        if (!connectionsOf(connection.login()).isEmpty()) { // the existing connection may be dead, and the device may have noticed first
+        if (!connectionsOf(connection.login())
+                .isEmpty()) { // the existing connection may be dead, and the device may have noticed first
             disconnectCounts.merge(connection.login(), 1L, Long::sum);
         }
         for (MqttConnectionHandler other : connectionsOf(connection.login())) {
@@ -157,7 +158,8 @@ final class EmbeddedMqttBroker implements IngestBroker {
     @Override
     public void suspend() {
         open = false;
-        eventLoop.submit(() -> List.copyOf(connections).forEach(each -> each.disconnect(Disconnect.USE_ANOTHER_SERVER)))
+        eventLoop
+                .submit(() -> List.copyOf(connections).forEach(each -> each.disconnect(Disconnect.USE_ANOTHER_SERVER)))
                 .awaitUninterruptibly();
     }
 

@@ -15,8 +15,8 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.chancery.twin.IngestFault;
 import org.chancery.twin.IngestConfig;
+import org.chancery.twin.IngestFault;
 import org.chancery.twin.ingest.IngestQueue.Delivery;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +51,11 @@ final class ExternalBrokerClient implements IngestBroker {
 
     ExternalBrokerClient(IngestConfig.External config, IngestQueue queue, FaultAggregator faults, InstantSource clock) {
         this.settings = new MqttClientSettings(
-                config.host(), config.port(), MqttTls.clientConfig(config.trusted()).build(), config.user(), readPassword(config));
+                config.host(),
+                config.port(),
+                MqttTls.clientConfig(config.trusted()).build(),
+                config.user(),
+                readPassword(config));
         this.queue = queue;
         this.faults = faults;
         this.clock = clock;
@@ -82,7 +86,10 @@ final class ExternalBrokerClient implements IngestBroker {
         Mqtt5AsyncClient next = settings.createClient(CLIENT_ID);
         client = next;
         next.publishes(
-                MqttGlobalPublishFilter.ALL, publish -> onPublish(next, publish, connectionEpoch, inFlight), Runnable::run, true);
+                MqttGlobalPublishFilter.ALL,
+                publish -> onPublish(next, publish, connectionEpoch, inFlight),
+                Runnable::run,
+                true);
         subscribed = next.connectWith()
                 .cleanStart(false)
                 .sessionExpiryInterval(SESSION_EXPIRY.toSeconds())
@@ -109,22 +116,27 @@ final class ExternalBrokerClient implements IngestBroker {
         failureLogged = failure != null;
     }
 
-    private synchronized void onPublish(Mqtt5AsyncClient source, Mqtt5Publish publish, long connectionEpoch, AtomicInteger inFlight) {
+    private synchronized void onPublish(
+            Mqtt5AsyncClient source, Mqtt5Publish publish, long connectionEpoch, AtomicInteger inFlight) {
         if (source != client) {
             return;
         }
-        if (publish.getQos() == MqttQos.AT_MOST_ONCE && queue.isOverflowing()) { // the broker applies no flow control at QoS 0
+        if (publish.getQos() == MqttQos.AT_MOST_ONCE
+                && queue.isOverflowing()) { // the broker applies no flow control at QoS 0
             faults.record("", IngestFault.Kind.OVERLOAD, 1, Map.of("why", "dropped"));
             publish.acknowledge();
             return;
         }
         String topic = publish.getTopic().toString();
-        String sender = topic.startsWith(DeviceMessage.UPLINK_TOPIC_PREFIX) ? topic.substring(DeviceMessage.UPLINK_TOPIC_PREFIX.length()) : "";
+        String sender = topic.startsWith(DeviceMessage.UPLINK_TOPIC_PREFIX)
+                ? topic.substring(DeviceMessage.UPLINK_TOPIC_PREFIX.length())
+                : "";
         boolean last = inFlight.incrementAndGet() >= MAX_IN_FLIGHT;
-        Delivery delivery = new Delivery(sender, publish.getPayloadAsBytes(), false, connectionEpoch, clock.instant(), () -> {
-            inFlight.decrementAndGet();
-            publish.acknowledge();
-        });
+        Delivery delivery =
+                new Delivery(sender, publish.getPayloadAsBytes(), false, connectionEpoch, clock.instant(), () -> {
+                    inFlight.decrementAndGet();
+                    publish.acknowledge();
+                });
         if (!queue.put(delivery) || last) {
             faults.record("", IngestFault.Kind.OVERLOAD, 0, Map.of("why", "held-back"));
         }

@@ -49,8 +49,10 @@ final class FaultAggregator {
         Key key = overLimit ? new Key("", kind) : deviceKey;
         pending.merge(
                 key,
-                new IngestFault(key.device(), kind, clock.instant(), count, overLimit ? Map.of("why", "many") : details),
-                (first, next) -> new IngestFault(first.device(), kind, first.at(), first.count() + count, first.details()));
+                new IngestFault(
+                        key.device(), kind, clock.instant(), count, overLimit ? Map.of("why", "many") : details),
+                (first, next) ->
+                        new IngestFault(first.device(), kind, first.at(), first.count() + count, first.details()));
     }
 
     /** Removes and returns the faults that may be emitted now. */

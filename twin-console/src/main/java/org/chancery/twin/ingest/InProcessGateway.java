@@ -52,7 +52,8 @@ final class InProcessGateway implements DeviceUplink {
         this.keys = keys;
         this.commandHandler = new DeviceCommandHandler(keys, clock, line -> publish(client, line.getBytes(UTF_8)));
         connect();
-        executor.scheduleWithFixedDelay(this::connect, 1, 1, TimeUnit.SECONDS); // stay connected for commands, even while idle
+        executor.scheduleWithFixedDelay(
+                this::connect, 1, 1, TimeUnit.SECONDS); // stay connected for commands, even while idle
     }
 
     @Override
@@ -67,7 +68,10 @@ final class InProcessGateway implements DeviceUplink {
 
     @Override
     public synchronized void replay(List<String> devices) {
-        send(devices.stream().filter(lastMessages::containsKey).map(lastMessages::get).toList());
+        send(devices.stream()
+                .filter(lastMessages::containsKey)
+                .map(lastMessages::get)
+                .toList());
     }
 
     private DeviceMessage nextMessage(Report report) {
@@ -122,8 +126,9 @@ final class InProcessGateway implements DeviceUplink {
         Mqtt5AsyncClient connection = client;
         int before = payloads.size();
         try {
-            for (CompletableFuture<Mqtt5PublishResult> sent :
-                    payloads.stream().map(payload -> publish(connection, payload)).toList()) {
+            for (CompletableFuture<Mqtt5PublishResult> sent : payloads.stream()
+                    .map(payload -> publish(connection, payload))
+                    .toList()) {
                 if (sent.get().getError().orElse(null) instanceof Throwable error) {
                     throw new ExecutionException(error);
                 }
@@ -136,7 +141,8 @@ final class InProcessGateway implements DeviceUplink {
     }
 
     private CompletableFuture<Mqtt5PublishResult> publish(Mqtt5AsyncClient connection, byte[] payload) {
-        return connection.publishWith()
+        return connection
+                .publishWith()
                 .topic(DeviceMessage.UPLINK_TOPIC_PREFIX + name)
                 .qos(MqttQos.AT_LEAST_ONCE)
                 .payload(payload)
@@ -151,7 +157,10 @@ final class InProcessGateway implements DeviceUplink {
             }
             Mqtt5AsyncClient next = settings.createClient("gateway-" + name);
             client = next;
-            next.publishes(MqttGlobalPublishFilter.ALL, command -> dispatchCommands(command.getPayloadAsBytes()), Runnable::run);
+            next.publishes(
+                    MqttGlobalPublishFilter.ALL,
+                    command -> dispatchCommands(command.getPayloadAsBytes()),
+                    Runnable::run);
             try {
                 next.toBlocking().connect();
                 next.toBlocking()

@@ -5,17 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.DeviceService;
-import org.chancery.twin.TwinEvent;
 import org.chancery.twin.IngestFault;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.ingest.IngestQueue.Delivery;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.ingest.DeviceKeyCache.EnrolledDevice;
+import org.chancery.twin.ingest.IngestQueue.Delivery;
 
 /**
  * The ingest state held while this node leads. It is one commit ahead of the journal. If that commit fails, the state
  * is discarded and rebuilt from the read model, as on any other node. Not thread-safe.
  */
-record IngestLeaderState(DeviceKeyCache keys, FaultAggregator faults, ReportProcessor reports, DeviceCommandTracker commands) {
+record IngestLeaderState(
+        DeviceKeyCache keys, FaultAggregator faults, ReportProcessor reports, DeviceCommandTracker commands) {
 
     /** Converts publishes to readings and the events derived from them. */
     List<TwinEvent> process(List<Delivery> deliveries) {
@@ -38,7 +39,8 @@ record IngestLeaderState(DeviceKeyCache keys, FaultAggregator faults, ReportProc
         return events;
     }
 
-    private void dispatch(EnrolledDevice device, DeviceMessage message, Delivery delivery, List<SensorReading> readings) {
+    private void dispatch(
+            EnrolledDevice device, DeviceMessage message, Delivery delivery, List<SensorReading> readings) {
         if (message.kind() == DeviceMessage.Kind.REPORT) {
             readings.addAll(reports.toReadings(device, message, delivery));
         } else if (message.kind() == DeviceMessage.Kind.CLOCK) {
@@ -63,11 +65,13 @@ record IngestLeaderState(DeviceKeyCache keys, FaultAggregator faults, ReportProc
         boolean authorised = !enrolledSender(delivery).isEmpty()
                 && (delivery.sender().equals(device.id()) || delivery.sender().equals(device.gateway()));
         if (!authorised) { // attributed to the sender, or any device could discredit another
-            faults.record(enrolledSender(delivery), IngestFault.Kind.FORGED, 1, Map.of("why", "other-sender", "id", claimed));
+            faults.record(
+                    enrolledSender(delivery), IngestFault.Kind.FORGED, 1, Map.of("why", "other-sender", "id", claimed));
             return Optional.empty();
         }
         if (!signed.isSignedBy(device.key())) {
-            faults.record(device.id(), IngestFault.Kind.FORGED, 1, Map.of("why", "mac", "sender", enrolledSender(delivery)));
+            faults.record(
+                    device.id(), IngestFault.Kind.FORGED, 1, Map.of("why", "mac", "sender", enrolledSender(delivery)));
             return Optional.empty();
         }
         return Optional.of(device);

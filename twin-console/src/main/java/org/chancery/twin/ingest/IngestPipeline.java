@@ -16,18 +16,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DeviceService;
 import org.chancery.engine.EngineException;
+import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.DeviceCommandService;
-import org.chancery.twin.TwinEvent;
+import org.chancery.twin.DeviceUplink;
+import org.chancery.twin.IngestConfig;
 import org.chancery.twin.IngestFault;
 import org.chancery.twin.IngestService;
-import org.chancery.twin.IngestConfig;
+import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinJournal;
 import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.DeviceCommand;
-import org.chancery.twin.SensorReading;
-import org.chancery.twin.DeviceUplink;
-import org.chancery.twin.ingest.IngestQueue.Delivery;
 import org.chancery.twin.ingest.DeviceCommandTracker.Request;
+import org.chancery.twin.ingest.IngestQueue.Delivery;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,14 +73,25 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
      * @throws IllegalStateException if the broker settings are invalid
      */
     public static IngestPipeline open(
-            IngestConfig config, Path directory, DeviceService devices, TwinJournal journal, TwinReadModel readModel, Clock clock) {
+            IngestConfig config,
+            Path directory,
+            DeviceService devices,
+            TwinJournal journal,
+            TwinReadModel readModel,
+            Clock clock) {
         IngestPipeline pipeline = new IngestPipeline(config, directory, devices, journal, readModel, clock);
         LOG.info("Receiving device messages at {}", pipeline.broker.address());
         pipeline.thread.start();
         return pipeline;
     }
 
-    private IngestPipeline(IngestConfig config, Path directory, DeviceService devices, TwinJournal journal, TwinReadModel readModel, Clock clock) {
+    private IngestPipeline(
+            IngestConfig config,
+            Path directory,
+            DeviceService devices,
+            TwinJournal journal,
+            TwinReadModel readModel,
+            Clock clock) {
         this.config = config;
         this.devices = devices;
         this.journal = journal;
@@ -91,7 +102,8 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
         keys = new DeviceKeyCache(devices, this::disconnect);
         broker = switch (config.broker()) {
             case IngestConfig.Embedded embedded ->
-                new EmbeddedMqttBroker(embedded, directory, new EmbeddedMqttBroker.Dependencies(keys, queue, faults, clock));
+                new EmbeddedMqttBroker(
+                        embedded, directory, new EmbeddedMqttBroker.Dependencies(keys, queue, faults, clock));
             case IngestConfig.External external -> new ExternalBrokerClient(external, queue, faults, clock);
         };
     }
@@ -99,13 +111,18 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
     @Override
     public Status status() {
         return new Status(
-                broker.address(), broker.isOpen(), readingCount.get(), queue.pending(), config.capacity(), faultCount.get());
+                broker.address(),
+                broker.isOpen(),
+                readingCount.get(),
+                queue.pending(),
+                config.capacity(),
+                faultCount.get());
     }
 
     @Override
     public DeviceUplink connectGateway(Actor administrator, String name, List<String> ids, Clock deviceClock) {
-        DeviceKey login =
-                new DeviceKey(devices.issueKeys(administrator, List.of(name), "").get(name));
+        DeviceKey login = new DeviceKey(
+                devices.issueKeys(administrator, List.of(name), "").get(name));
         Map<String, DeviceKey> issued = new HashMap<>();
         devices.issueKeys(administrator, ids, name).forEach((id, key) -> issued.put(id, new DeviceKey(key)));
         keys.refresh();
@@ -113,7 +130,8 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
     }
 
     @Override
-    public DeviceCommand execute(String id, String caseNumber, String device, String attribute, String value, Duration timeout) {
+    public DeviceCommand execute(
+            String id, String caseNumber, String device, String attribute, String value, Duration timeout) {
         if (attribute.length() > MAX_FIELD_LENGTH || value.length() > MAX_FIELD_LENGTH) {
             throw new IllegalArgumentException("a command's attribute and value are limited to 200 characters");
         }
@@ -173,14 +191,19 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
     private void processBatch() throws InterruptedException {
         if (leaderState == null) {
             keys.refresh();
-            leaderState = new IngestLeaderState(keys, faults, new ReportProcessor(readModel, faults, config), new DeviceCommandTracker(readModel, keys, clock));
+            leaderState = new IngestLeaderState(
+                    keys,
+                    faults,
+                    new ReportProcessor(readModel, faults, config),
+                    new DeviceCommandTracker(readModel, keys, clock));
         }
         if (!broker.isOpen()) {
             leaderState.reports().markDelayedUntil(clock.instant());
             broker.open();
         }
         List<Delivery> deliveries = queue.take(POLL_INTERVAL);
-        Instant processedUntil = deliveries.isEmpty() ? clock.instant() : deliveries.getLast().arrivedAt();
+        Instant processedUntil =
+                deliveries.isEmpty() ? clock.instant() : deliveries.getLast().arrivedAt();
         keys.refresh();
         for (Request request = commandRequests.poll(); request != null; request = commandRequests.poll()) {
             leaderState.commands().submit(request);
@@ -218,7 +241,8 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
             }
             List<TwinEvent> part = events.subList(from, to);
             journal.append(part);
-            readingCount.addAndGet(part.stream().filter(SensorReading.class::isInstance).count());
+            readingCount.addAndGet(
+                    part.stream().filter(SensorReading.class::isInstance).count());
             faultCount.addAndGet(part.stream()
                     .mapToLong(event -> event instanceof IngestFault fault ? fault.count() : 0)
                     .sum());

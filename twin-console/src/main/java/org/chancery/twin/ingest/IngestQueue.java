@@ -30,7 +30,13 @@ final class IngestQueue {
      * @param connectionEpoch changes whenever acknowledgements to this sender may have been lost
      * @param acknowledge may be called from any thread
      */
-    record Delivery(String sender, byte[] payload, boolean duplicate, long connectionEpoch, Instant arrivedAt, Runnable acknowledge) {
+    record Delivery(
+            String sender,
+            byte[] payload,
+            boolean duplicate,
+            long connectionEpoch,
+            Instant arrivedAt,
+            Runnable acknowledge) {
 
         int messageCount() {
             int lines = 1;

@@ -32,8 +32,8 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.chancery.twin.IngestFault;
-import org.chancery.twin.ingest.IngestQueue.Delivery;
 import org.chancery.twin.ingest.DeviceKeyCache.EnrolledDevice;
+import org.chancery.twin.ingest.IngestQueue.Delivery;
 
 /**
  * Handles one client of the {@link EmbeddedMqttBroker}, on the broker's thread. A client may publish to one topic and
@@ -60,7 +60,8 @@ final class MqttConnectionHandler extends SimpleChannelInboundHandler<MqttMessag
     private int lastPacketId;
     private int sendQuota;
 
-    MqttConnectionHandler(EmbeddedMqttBroker broker, EmbeddedMqttBroker.Dependencies dependencies, Channel channel, SslContext tls) {
+    MqttConnectionHandler(
+            EmbeddedMqttBroker broker, EmbeddedMqttBroker.Dependencies dependencies, Channel channel, SslContext tls) {
         this.broker = broker;
         this.dependencies = dependencies;
         this.channel = channel;
@@ -97,7 +98,9 @@ final class MqttConnectionHandler extends SimpleChannelInboundHandler<MqttMessag
         }
         MqttMessageType type = message.fixedHeader().messageType();
         if ((principal == null) != (type == MqttMessageType.CONNECT) || !channel.isWritable()) {
-            disconnect(Disconnect.PROTOCOL_ERROR); // out of order, or the client is not reading and responses would pile up
+            disconnect(
+                    Disconnect
+                            .PROTOCOL_ERROR); // out of order, or the client is not reading and responses would pile up
             return;
         }
         switch (type) {
@@ -120,16 +123,22 @@ final class MqttConnectionHandler extends SimpleChannelInboundHandler<MqttMessag
         byte[] password = Objects.requireNonNullElse(connect.payload().passwordInBytes(), new byte[0]);
         if (!broker.isOpen()) {
             rejectConnect(MqttPackets.unavailableCode(mqtt5));
-        } else if (claimed.isEmpty() || !DeviceKey.constantTimeEquals(claimed.get().key().password(), new String(password, UTF_8))) {
+        } else if (claimed.isEmpty()
+                || !DeviceKey.constantTimeEquals(claimed.get().key().password(), new String(password, UTF_8))) {
             IngestFault.Kind kind = claimed.isEmpty() ? IngestFault.Kind.UNKNOWN_DEVICE : IngestFault.Kind.FORGED;
             // Not attributed to a device: an anonymous client must not be able to flood its page or trigger an
             // inspection.
-            dependencies.faults()
+            dependencies
+                    .faults()
                     .record(
                             "",
                             kind,
                             1,
-                            Map.of("why", "login", "id", claimed.map(EnrolledDevice::id).orElse("")));
+                            Map.of(
+                                    "why",
+                                    "login",
+                                    "id",
+                                    claimed.map(EnrolledDevice::id).orElse("")));
             rejectConnect(MqttPackets.badCredentialsCode(mqtt5));
         } else {
             principal = claimed.get();
@@ -140,7 +149,8 @@ final class MqttConnectionHandler extends SimpleChannelInboundHandler<MqttMessag
             long idleTimeoutMillis = 1_500L * connect.variableHeader().keepAliveTimeSeconds(); // 3.1.2.10
             channel.pipeline().addFirst(new IdleStateHandler(idleTimeoutMillis, 0, 0, TimeUnit.MILLISECONDS));
             broker.onAuthenticated(this);
-            channel.writeAndFlush(MqttPackets.connAck(requestedId.isEmpty() ? Optional.of(clientId) : Optional.empty()));
+            channel.writeAndFlush(
+                    MqttPackets.connAck(requestedId.isEmpty() ? Optional.of(clientId) : Optional.empty()));
         }
     }
 
@@ -199,8 +209,9 @@ final class MqttConnectionHandler extends SimpleChannelInboundHandler<MqttMessag
                 MqttMessageBuilders.subAck().packetId(subscribe.variableHeader().messageId());
         subscribe.payload().topicSubscriptions().forEach(subscription -> {
             boolean own = subscription.topicFilter().equals(DeviceMessage.DOWNLINK_TOPIC_PREFIX + login());
-            MqttQoS granted =
-                    subscription.qualityOfService() == MqttQoS.AT_MOST_ONCE ? MqttQoS.AT_MOST_ONCE : MqttQoS.AT_LEAST_ONCE;
+            MqttQoS granted = subscription.qualityOfService() == MqttQoS.AT_MOST_ONCE
+                    ? MqttQoS.AT_MOST_ONCE
+                    : MqttQoS.AT_LEAST_ONCE;
             subscriptionQos = own ? Optional.of(granted) : subscriptionQos;
             subAck.addGrantedQos(own ? granted : MqttQoS.FAILURE);
         });
@@ -232,7 +243,8 @@ final class MqttConnectionHandler extends SimpleChannelInboundHandler<MqttMessag
 
     /** Disconnects the client if the key it logged in with is no longer valid. */
     void checkKey() {
-        if (dependencies.keys()
+        if (dependencies
+                .keys()
                 .find(login())
                 .filter(now -> now.keyVersion() == principal.keyVersion())
                 .isEmpty()) {

@@ -61,7 +61,9 @@ final class MqttTls {
                     .build();
         } catch (IOException | IllegalArgumentException e) {
             throw new IllegalStateException(
-                    identity.certificate() + " and " + identity.key() + " are not a valid certificate and key (PEM, PKCS#8)", e);
+                    identity.certificate() + " and " + identity.key()
+                            + " are not a valid certificate and key (PEM, PKCS#8)",
+                    e);
         }
     }
 

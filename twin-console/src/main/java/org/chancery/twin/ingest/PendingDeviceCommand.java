@@ -104,7 +104,8 @@ final class PendingDeviceCommand {
     void expireIfDue(Instant now) {
         if (!now.isBefore(expiresAt)) {
             boolean applied = command.stage() == Stage.APPLIED;
-            advanceTo(Stage.NOT_APPLIED, !applied ? "no-answer" : mismatches > 0 ? "read-back-differs" : "no-read-back");
+            advanceTo(
+                    Stage.NOT_APPLIED, !applied ? "no-answer" : mismatches > 0 ? "read-back-differs" : "no-read-back");
         }
     }
 

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.IngestFault;
 import org.chancery.twin.IngestConfig;
-import org.chancery.twin.TwinReadModel;
+import org.chancery.twin.IngestFault;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.ingest.IngestQueue.Delivery;
+import org.chancery.twin.TwinEvent;
+import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.ingest.DeviceKeyCache.EnrolledDevice;
+import org.chancery.twin.ingest.IngestQueue.Delivery;
 import org.chancery.twin.quality.ReadingQualityAssessor;
 
 /** Converts authenticated reports to readings. Not thread-safe; valid only while this node leads. */
@@ -55,22 +55,33 @@ final class ReportProcessor {
 
     /** Returns the report's readings, not yet {@linkplain #assess assessed}; empty if it is invalid or a duplicate. */
     List<SensorReading> toReadings(EnrolledDevice device, DeviceMessage report, Delivery delivery) {
-        if (readModel.now().entity(device.id()).isEmpty()) { // without an entity, it is unknown whether the data is personal
+        if (readModel
+                .now()
+                .entity(device.id())
+                .isEmpty()) { // without an entity, it is unknown whether the data is personal
             faults.record(device.id(), IngestFault.Kind.UNKNOWN_DEVICE, 1, Map.of("why", "not-described"));
             return List.of();
         }
         Map<String, Object> values = report.content().orElse(Map.of());
-        if (report.number() < 1 || report.number() >= SequenceTracker.NUMBERS_PER_KEY || !acceptValues(device.id(), values)) {
-            faults.record(device.id(), IngestFault.Kind.MALFORMED, 1, Map.of("why", "values", "number", "" + report.number()));
+        if (report.number() < 1
+                || report.number() >= SequenceTracker.NUMBERS_PER_KEY
+                || !acceptValues(device.id(), values)) {
+            faults.record(
+                    device.id(),
+                    IngestFault.Kind.MALFORMED,
+                    1,
+                    Map.of("why", "values", "number", "" + report.number()));
             return List.of();
         }
         if (!sequences.accept(device, report.number(), delivery)) {
             return List.of();
         }
-        ReadingQuality quality = skewDetector.classify(device, report, delivery.arrivedAt(), sequences.isInOrder(device, report.time()));
+        ReadingQuality quality =
+                skewDetector.classify(device, report, delivery.arrivedAt(), sequences.isInOrder(device, report.time()));
         if (!quality.isTimely()) {
             Duration ahead = Duration.between(delivery.arrivedAt(), report.time());
-            IngestFault.Kind kind = quality == ReadingQuality.LATE ? IngestFault.Kind.LATE : IngestFault.Kind.CLOCK_SHIFT;
+            IngestFault.Kind kind =
+                    quality == ReadingQuality.LATE ? IngestFault.Kind.LATE : IngestFault.Kind.CLOCK_SHIFT;
             faults.record(device.id(), kind, 1, Map.of("seconds", "" + ahead.toSeconds()));
         }
         List<SensorReading> readings = new ArrayList<>(values.size());

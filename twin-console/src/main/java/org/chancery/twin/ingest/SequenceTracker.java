@@ -7,13 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.twin.TwinEvent;
 import org.chancery.twin.IngestFault;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.ingest.IngestQueue.Delivery;
+import org.chancery.twin.TwinEvent;
+import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.ingest.DeviceKeyCache.EnrolledDevice;
+import org.chancery.twin.ingest.IngestQueue.Delivery;
 
 /**
  * Tracks each device's last sequence number. It is normally recovered from the current readings, and stored as a
@@ -90,7 +90,8 @@ final class SequenceTracker {
         if (delivery.duplicate()) {
             return true;
         }
-        if (state.acceptedEpoch == delivery.connectionEpoch() || state.redeliveryEpoch == delivery.connectionEpoch() && sequence <= state.lastRedelivered) {
+        if (state.acceptedEpoch == delivery.connectionEpoch()
+                || state.redeliveryEpoch == delivery.connectionEpoch() && sequence <= state.lastRedelivered) {
             return false;
         }
         state.redeliveryEpoch = delivery.connectionEpoch();

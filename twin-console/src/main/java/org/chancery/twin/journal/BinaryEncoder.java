@@ -40,7 +40,10 @@ public final class BinaryEncoder {
             return writeLong(TEXT).writeString(text);
         }
         if (value instanceof EncryptedReadingValue it) {
-            return writeLong(ENCRYPTED).writeLong(it.tenancy()).writeBytes(it.leaf().bytes()).writeBytes(it.ciphertext());
+            return writeLong(ENCRYPTED)
+                    .writeLong(it.tenancy())
+                    .writeBytes(it.leaf().bytes())
+                    .writeBytes(it.ciphertext());
         }
         if (!(value instanceof Double number) || !Double.isFinite(number)) {
             throw new IllegalArgumentException("a reading's value must be a finite Double or a String");

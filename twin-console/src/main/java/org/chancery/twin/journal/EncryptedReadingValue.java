@@ -53,7 +53,8 @@ public record EncryptedReadingValue(int tenancy, Hash leaf, byte[] ciphertext) {
         if (reported.value() instanceof EncryptedReadingValue || !QUALITIES.contains(reported.quality())) {
             throw new IllegalArgumentException("the reading is already encrypted");
         }
-        SensorReading reading = (SensorReading) TwinEventCodec.decode(TwinEventCodec.encode(reported)); // normalised to the form that every node will decode
+        SensorReading reading = (SensorReading) TwinEventCodec.decode(
+                TwinEventCodec.encode(reported)); // normalised to the form that every node will decode
         byte[] nonce = randomBytes(NONCE_BYTES);
         Salt salt = new Salt(randomBytes(Salt.LENGTH));
         byte[] encoded = new BinaryEncoder()
@@ -66,11 +67,13 @@ public record EncryptedReadingValue(int tenancy, Hash leaf, byte[] ciphertext) {
                 .array();
         byte[] ciphertext = Arrays.copyOf(nonce, NONCE_BYTES + plain.length + TAG_BITS / Byte.SIZE);
         try {
-            createCipher(Cipher.ENCRYPT_MODE, key.secret(), nonce).doFinal(plain, 0, plain.length, ciphertext, NONCE_BYTES);
+            createCipher(Cipher.ENCRYPT_MODE, key.secret(), nonce)
+                    .doFinal(plain, 0, plain.length, ciphertext, NONCE_BYTES);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("AES-GCM is not available", e);
         }
-        EncryptedReadingValue value = new EncryptedReadingValue(key.tenancy(), BatchMerkleTree.leaf(EventBatch.toMeasurement(reading), salt), ciphertext);
+        EncryptedReadingValue value = new EncryptedReadingValue(
+                key.tenancy(), BatchMerkleTree.leaf(EventBatch.toMeasurement(reading), salt), ciphertext);
         boolean rejected = reading.quality().verdict() == ReadingQuality.Verdict.REJECT;
         return withValue(reading, value, rejected ? reading.quality() : ReadingQuality.SEALED);
     }
@@ -81,8 +84,8 @@ public record EncryptedReadingValue(int tenancy, Hash leaf, byte[] ciphertext) {
      */
     public Optional<Decrypted> decrypt(SensorReading encrypted, byte[] key) {
         try {
-            byte[] plain =
-                    createCipher(Cipher.DECRYPT_MODE, key, ciphertext).doFinal(ciphertext, NONCE_BYTES, ciphertext.length - NONCE_BYTES);
+            byte[] plain = createCipher(Cipher.DECRYPT_MODE, key, ciphertext)
+                    .doFinal(ciphertext, NONCE_BYTES, ciphertext.length - NONCE_BYTES);
             Salt salt = new Salt(Arrays.copyOf(plain, Salt.LENGTH));
             BinaryDecoder in = new BinaryDecoder(Arrays.copyOfRange(plain, Salt.LENGTH, plain.length));
             ReadingQuality quality = QUALITIES.get(in.readInt());

@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Map;
-import org.chancery.twin.EntityAttribute;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.EntityAttribute;
 import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.GeometryFactory;
@@ -25,15 +25,20 @@ final class EntityCodec {
     private EntityCodec() {}
 
     static void write(BinaryEncoder out, CityEntity entity) {
-        out.writeString(entity.id()).writeString(entity.type()).<EntityAttribute>writeMap(entity.attributes(), attribute -> {
-            switch (attribute) {
-                case EntityAttribute.Property it -> writeJson(out.writeLong('P'), it.value(), 0);
-                case EntityAttribute.LanguageProperty it -> out.writeLong('L').writeMap(it.texts(), out::writeString);
-                case EntityAttribute.GeoProperty it -> out.writeLong('G').writeBytes(toWkb(it.geometry()));
-                case EntityAttribute.Relationship it -> out.writeLong('R').writeList(it.objects(), out::writeString);
-            }
-            out.writeMap(attribute.more(), value -> writeJson(out, value, 0));
-        });
+        out.writeString(entity.id())
+                .writeString(entity.type())
+                .<EntityAttribute>writeMap(entity.attributes(), attribute -> {
+                    switch (attribute) {
+                        case EntityAttribute.Property it -> writeJson(out.writeLong('P'), it.value(), 0);
+                        case EntityAttribute.LanguageProperty it ->
+                            out.writeLong('L').writeMap(it.texts(), out::writeString);
+                        case EntityAttribute.GeoProperty it ->
+                            out.writeLong('G').writeBytes(toWkb(it.geometry()));
+                        case EntityAttribute.Relationship it ->
+                            out.writeLong('R').writeList(it.objects(), out::writeString);
+                    }
+                    out.writeMap(attribute.more(), value -> writeJson(out, value, 0));
+                });
     }
 
     static CityEntity read(BinaryDecoder in) {
@@ -66,7 +71,8 @@ final class EntityCodec {
                 out.writeLong('{')
                         .<Map.Entry<?, ?>>writeList(
                                 it.entrySet(),
-                                member -> writeJson(out.writeString((String) member.getKey()), member.getValue(), depth + 1));
+                                member -> writeJson(
+                                        out.writeString((String) member.getKey()), member.getValue(), depth + 1));
             default -> throw new IllegalArgumentException("not a JSON type: " + value.getClass());
         }
     }

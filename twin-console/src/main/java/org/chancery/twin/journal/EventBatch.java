@@ -11,16 +11,16 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.ledger.BatchMerkleTree;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.GroupCipher;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Leaf;
-import org.chancery.ledger.ReceiptReading;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.ReceiptReading;
 import org.chancery.ledger.Salt;
-import org.chancery.twin.TwinEvent;
+import org.chancery.ledger.TreeHead;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinEvent;
 
 /**
  * The events of one ledger entry. The public part holds the time, the event count and the root of their
@@ -68,7 +68,8 @@ public record EventBatch(Instant at, Salt seed, List<EncodedEvent> encoded) {
     public static boolean isBatch(Leaf leaf) {
         Matcher matcher = PUBLIC_PART_PATTERN.matcher(new String(leaf.publicPart(), StandardCharsets.UTF_8));
         if (matcher.matches() && Integer.parseInt(matcher.group(1)) > VERSION) {
-            throw new IllegalStateException("entry " + leaf.index() + " was written by a newer version: upgrade this node");
+            throw new IllegalStateException(
+                    "entry " + leaf.index() + " was written by a newer version: upgrade this node");
         }
         return matcher.matches();
     }
@@ -82,7 +83,9 @@ public record EventBatch(Instant at, Salt seed, List<EncodedEvent> encoded) {
         try {
             BinaryDecoder in = BinaryDecoder.inflate(plain, 2 * MAX_BYTES);
             return Optional.of(new EventBatch(
-                    Instant.ofEpochMilli(in.readLong()), new Salt(in.readBytes()), in.readList(() -> EncodedEvent.of(in.readBytes()))));
+                    Instant.ofEpochMilli(in.readLong()),
+                    new Salt(in.readBytes()),
+                    in.readList(() -> EncodedEvent.of(in.readBytes()))));
         } catch (RuntimeException e) {
             return Optional.empty();
         }
@@ -110,12 +113,18 @@ public record EventBatch(Instant at, Salt seed, List<EncodedEvent> encoded) {
 
     /** Builds the receipt text for an encrypted reading. */
     public String receipt(SensorReading encrypted, EncryptedReadingValue.Decrypted decrypted, Receipt entryReceipt) {
-        return tree().receipt(events().indexOf(encrypted), toMeasurement(decrypted.reading()), decrypted.salt(), entryReceipt);
+        return tree().receipt(
+                        events().indexOf(encrypted),
+                        toMeasurement(decrypted.reading()),
+                        decrypted.salt(),
+                        entryReceipt);
     }
 
     private byte[] publicPart() {
-        int version =
-                encoded.stream().mapToInt(item -> minVersion(item.event())).max().orElse(1);
+        int version = encoded.stream()
+                .mapToInt(item -> minVersion(item.event()))
+                .max()
+                .orElse(1);
         TreeHead head = tree().head();
         return ("{\"at\":\"" + at + "\",\"events\":" + head.size() + ",\"root\":\""
                         + head.root().base64() + "\",\"twin\":" + version + "}")
@@ -124,7 +133,10 @@ public record EventBatch(Instant at, Salt seed, List<EncodedEvent> encoded) {
 
     /** Returns the first version that supports the event. Without it, an older node would skip the entry as invalid. */
     private static int minVersion(TwinEvent event) {
-        return event instanceof SensorReading it && (it.value() instanceof EncryptedReadingValue || it.quality() == ReadingQuality.LATE) ? 2 : 1;
+        return event instanceof SensorReading it
+                        && (it.value() instanceof EncryptedReadingValue || it.quality() == ReadingQuality.LATE)
+                ? 2
+                : 1;
     }
 
     private BatchMerkleTree tree() {
@@ -145,6 +157,7 @@ public record EventBatch(Instant at, Salt seed, List<EncodedEvent> encoded) {
      */
     static ReceiptReading toMeasurement(SensorReading it) {
         String quality = it.quality().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        return new ReceiptReading(it.device(), it.attribute(), it.at(), it.value().toString(), it.sequence(), quality);
+        return new ReceiptReading(
+                it.device(), it.attribute(), it.at(), it.value().toString(), it.sequence(), quality);
     }
 }

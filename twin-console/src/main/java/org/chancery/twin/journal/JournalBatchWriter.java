@@ -14,11 +14,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.AppendResult;
-import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
-import org.chancery.twin.TwinEvent;
 import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.journal.EventBatch.EncodedEvent;
 
 /**
@@ -57,7 +57,11 @@ public final class JournalBatchWriter implements AutoCloseable {
      * @param personal selects the devices whose values must be {@link EncryptedReadingValue}
      * @param minInterval the minimum average interval between entries
      */
-    public JournalBatchWriter(Supplier<Optional<Leadership>> leadership, Predicate<String> personal, InstantSource clock, Duration minInterval) {
+    public JournalBatchWriter(
+            Supplier<Optional<Leadership>> leadership,
+            Predicate<String> personal,
+            InstantSource clock,
+            Duration minInterval) {
         this.leadership = leadership;
         this.personal = personal;
         this.clock = clock;
@@ -129,12 +133,14 @@ public final class JournalBatchWriter implements AutoCloseable {
     private void run() {
         for (List<Chunk> chunks = takeBatch(); !chunks.isEmpty(); chunks = takeBatch()) {
             try {
-                AppendResult committed = append(
-                        chunks.stream().flatMap(chunk -> chunk.events().stream()).toList());
+                AppendResult committed = append(chunks.stream()
+                        .flatMap(chunk -> chunk.events().stream())
+                        .toList());
                 chunks.forEach(chunk -> chunk.result().complete(committed));
             } catch (RuntimeException | Error e) {
-                EngineException failure =
-                        e instanceof EngineException engineError ? engineError : new EngineException.Failed("writing the journal", e);
+                EngineException failure = e instanceof EngineException engineError
+                        ? engineError
+                        : new EngineException.Failed("writing the journal", e);
                 chunks.forEach(chunk -> chunk.result().completeExceptionally(failure));
             }
             long now = System.nanoTime();
@@ -164,7 +170,8 @@ public final class JournalBatchWriter implements AutoCloseable {
     }
 
     private AppendResult append(List<EncodedEvent> events) {
-        Leadership now = leadership.get().filter(any -> !closed).orElseThrow(() -> noQuorum("this node does not lead the twin"));
+        Leadership now =
+                leadership.get().filter(any -> !closed).orElseThrow(() -> noQuorum("this node does not lead the twin"));
         if (events.stream().map(EncodedEvent::event).anyMatch(this::isUnencryptedPersonal)) {
             throw noQuorum("a device was marked personal while its reading was queued");
         }
@@ -185,7 +192,9 @@ public final class JournalBatchWriter implements AutoCloseable {
 
     /** Repeats the caller's check, which may have run before this node caught up with the previous leader. */
     private boolean isUnencryptedPersonal(TwinEvent event) {
-        return event instanceof SensorReading it && !(it.value() instanceof EncryptedReadingValue) && personal.test(it.device());
+        return event instanceof SensorReading it
+                && !(it.value() instanceof EncryptedReadingValue)
+                && personal.test(it.device());
     }
 
     /**

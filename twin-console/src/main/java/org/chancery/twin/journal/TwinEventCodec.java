@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.IngestFault;
 import org.chancery.twin.DeviceCommand;
+import org.chancery.twin.IngestFault;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinEvent;
 
 /**
  * The binary encoding of events. It stays in the ledger permanently: event kinds and enum constants may be added with a
@@ -73,7 +73,12 @@ public final class TwinEventCodec {
         return switch (kind) {
             case READING -> decodeReading(in);
             case FAULT ->
-                new IngestFault(in.readString(), IngestFault.Kind.valueOf(in.readString()), in.readInstant(), in.readLong(), in.readMap(in::readString));
+                new IngestFault(
+                        in.readString(),
+                        IngestFault.Kind.valueOf(in.readString()),
+                        in.readInstant(),
+                        in.readLong(),
+                        in.readMap(in::readString));
             case COMMAND ->
                 new DeviceCommand(
                         in.readString(),
@@ -87,7 +92,10 @@ public final class TwinEventCodec {
             case ENTITY_UPSERTED -> new TwinEvent.EntityUpserted(EntityCodec.read(in));
             case ENTITY_REMOVED -> new TwinEvent.EntityRemoved(in.readString());
             case DOCUMENT_STORED ->
-                new TwinEvent.DocumentStored(in.readString(), in.readString(), in.readInt() == 0 ? Optional.empty() : Optional.of(in.readString()));
+                new TwinEvent.DocumentStored(
+                        in.readString(),
+                        in.readString(),
+                        in.readInt() == 0 ? Optional.empty() : Optional.of(in.readString()));
             default -> throw new IllegalArgumentException("unknown event kind " + kind);
         };
     }

@@ -39,7 +39,8 @@ record EntityBatchHandler(EntityWriter writer) {
                 changes.create(fragment);
                 created.add(id);
             } else {
-                CityEntity next = options.contains("update") ? fragment.appendTo(changes.require(id)) : fragment.toEntity(id);
+                CityEntity next =
+                        options.contains("update") ? fragment.appendTo(changes.require(id)) : fragment.toEntity(id);
                 changes.put(next, fragment.attributes().keySet());
             }
         });
@@ -53,7 +54,8 @@ record EntityBatchHandler(EntityWriter writer) {
             List<String> skipped = EntityWriteHandler.append(changes, fragment.requireId(), fragment, overwrite);
             if (!skipped.isEmpty()) {
                 throw NgsiException.Kind.EXISTS.exception("Not overwritten: "
-                        + skipped.stream().map(fragment.context()::toClientName).toList() + ". Any others were appended.");
+                        + skipped.stream().map(fragment.context()::toClientName).toList()
+                        + ". Any others were appended.");
             }
         });
     }
@@ -70,14 +72,17 @@ record EntityBatchHandler(EntityWriter writer) {
 
     Response delete(NgsiExchange exchange) {
         exchange.allowParameters();
-        return processBatch(exchange, Set.of(), (changes, json) -> changes.remove(NgsiJson.asUri(json, "An entity's id")));
+        return processBatch(
+                exchange, Set.of(), (changes, json) -> changes.remove(NgsiJson.asUri(json, "An entity's id")));
     }
 
     /** @param created filled by the operation */
-    private Response processBatch(NgsiExchange exchange, Set<String> created, BiConsumer<EntityChangeSet, Object> operation) {
+    private Response processBatch(
+            NgsiExchange exchange, Set<String> created, BiConsumer<EntityChangeSet, Object> operation) {
         List<?> items = exchange.batchBody();
         if (items.size() > MAX_BATCH_SIZE) {
-            throw NgsiException.Kind.TOO_LARGE.exception("A batch has at most " + MAX_BATCH_SIZE + " entities. Send it in parts.");
+            throw NgsiException.Kind.TOO_LARGE.exception(
+                    "A batch has at most " + MAX_BATCH_SIZE + " entities. Send it in parts.");
         }
         exchange.requireOneContext();
         Set<Object> success = new LinkedHashSet<>();

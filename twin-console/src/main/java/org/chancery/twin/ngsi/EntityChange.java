@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.ngsi.NgsiSubscription.Trigger;
 
 /**

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
 import org.chancery.twin.CityState;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.ngsi.NgsiException.Kind;
 
 /** Collects and validates the changes of one request. A rejected change leaves no trace. */
@@ -88,9 +88,10 @@ final class EntityChangeSet {
     private void recordChange(String id, Optional<CityEntity> after) {
         boolean changesTopology = EntityTopology.differs(find(id), after);
         if (changesTopology && !exchange.actor().hasRole(Actor.Role.ADMINISTRATOR)) {
-            throw Kind.FORBIDDEN.exception("Only an administrator can add or delete devices, roads, corridors, districts"
-                    + " and licences, or change their links, period, entry, measure or personal. " + id
-                    + " was not changed.");
+            throw Kind.FORBIDDEN.exception(
+                    "Only an administrator can add or delete devices, roads, corridors, districts"
+                            + " and licences, or change their links, period, entry, measure or personal. " + id
+                            + " was not changed.");
         }
         if (changesTopology) {
             events.add(audit.toEvent(NgsiAuditTrail.topologyKey(id)));
@@ -106,11 +107,15 @@ final class EntityChangeSet {
                 && exchange.readModel().documents(collection).size() >= limit) {
             throw Kind.FORBIDDEN.exception("The limit of " + limit + " has been reached. Delete one first.");
         }
-        add(NgsiAuditTrail.documentKey(collection, key), new TwinEvent.DocumentStored(collection, key, Optional.of(text)));
+        add(
+                NgsiAuditTrail.documentKey(collection, key),
+                new TwinEvent.DocumentStored(collection, key, Optional.of(text)));
     }
 
     void deleteDocument(String collection, String key) {
-        add(NgsiAuditTrail.documentKey(collection, key), new TwinEvent.DocumentStored(collection, key, Optional.empty()));
+        add(
+                NgsiAuditTrail.documentKey(collection, key),
+                new TwinEvent.DocumentStored(collection, key, Optional.empty()));
     }
 
     private void add(String key, TwinEvent event) {
@@ -145,7 +150,8 @@ final class EntityChangeSet {
             if (!entity.isPersonal()
                     && !before.contains(id)
                     && find(id).filter(CityEntity::isPersonal).isPresent()) {
-                throw Kind.FORBIDDEN.exception(id + " is personal and cannot be the neighbour of a non-personal device.");
+                throw Kind.FORBIDDEN.exception(
+                        id + " is personal and cannot be the neighbour of a non-personal device.");
             }
         }
     }

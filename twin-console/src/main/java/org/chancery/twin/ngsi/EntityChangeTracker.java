@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinEvent;
+import org.chancery.twin.TwinReadModel;
 
 /**
  * Converts journal events to entity changes. It caches descriptions, because the read model is already updated when

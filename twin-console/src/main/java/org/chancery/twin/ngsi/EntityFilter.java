@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.twin.EntityAttribute;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityState;
+import org.chancery.twin.EntityAttribute;
 
 /**
  * Selects the entities of a query or subscription (5.7.2.4).
@@ -23,7 +23,8 @@ import org.chancery.twin.CityState;
  * @param selectors at least one must match; empty for all entities
  * @param attributes the entity must have at least one; empty for no restriction
  */
-record EntityFilter(List<Selector> selectors, Set<String> attributes, Optional<NgsiQueryCondition> q, Optional<GeoQuery> geo) {
+record EntityFilter(
+        List<Selector> selectors, Set<String> attributes, Optional<NgsiQueryCondition> q, Optional<GeoQuery> geo) {
 
     static final String PARAMETERS = "type id idPattern attrs q " + GeoQuery.PARAMETERS;
 
@@ -40,13 +41,15 @@ record EntityFilter(List<Selector> selectors, Set<String> attributes, Optional<N
     record Selector(Optional<Set<String>> types, Set<String> ids, Optional<BoundedRegex> pattern) {
 
         static Selector parse(Object json, JsonLdContext context) {
-            Map<String, Object> members = NgsiJson.asObject(json, "an entity selector", Set.of("type", "id", "idPattern"));
+            Map<String, Object> members =
+                    NgsiJson.asObject(json, "an entity selector", Set.of("type", "id", "idPattern"));
             return new Selector(
                     parseTypes(NgsiJson.asString(members.get("type"), "type"), context),
                     NgsiJson.oneOrMore(members.getOrDefault("id", List.of())).stream()
                             .map(id -> NgsiJson.asUri(id, "id"))
                             .collect(Collectors.toSet()),
-                    NgsiJson.member(members, "idPattern").map(pattern -> new BoundedRegex(NgsiJson.asString(pattern, "idPattern"))));
+                    NgsiJson.member(members, "idPattern")
+                            .map(pattern -> new BoundedRegex(NgsiJson.asString(pattern, "idPattern"))));
         }
 
         /**
@@ -95,13 +98,15 @@ record EntityFilter(List<Selector> selectors, Set<String> attributes, Optional<N
                 Optional.of(exchange.parameters(GeoQuery.PARAMETERS))
                         .filter(geo -> !geo.isEmpty())
                         .map(geo -> GeoQuery.parse(geo, context)));
-        return selection.requireRestricted(exchange.parameter("type").isPresent() || exchange.booleanParameter("local"));
+        return selection.requireRestricted(
+                exchange.parameter("type").isPresent() || exchange.booleanParameter("local"));
     }
 
     /** Creates a filter from a Query body (5.2.23). */
     static EntityFilter of(NgsiExchange exchange, Map<String, Object> query, JsonLdContext context) {
         require("Query".equals(query.get("type")), "The body's type must be Query.");
-        return parse(query, context).requireRestricted(query.containsKey("entities") || exchange.booleanParameter("local"));
+        return parse(query, context)
+                .requireRestricted(query.containsKey("entities") || exchange.booleanParameter("local"));
     }
 
     /** Parses the members common to a Query and a Subscription. */
@@ -115,7 +120,8 @@ record EntityFilter(List<Selector> selectors, Set<String> attributes, Optional<N
         return new EntityFilter(
                 entities.stream().map(one -> Selector.parse(one, context)).toList(),
                 parseNames(json, "attrs", context),
-                NgsiJson.member(json, "q").map(q -> NgsiQueryParser.parse(decodeQuery(NgsiJson.asString(q, "q")), context)),
+                NgsiJson.member(json, "q")
+                        .map(q -> NgsiQueryParser.parse(decodeQuery(NgsiJson.asString(q, "q")), context)),
                 NgsiJson.member(json, "geoQ").map(geo -> GeoQuery.parse(geo, context)));
     }
 

@@ -7,12 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import org.chancery.twin.EntityAttribute;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.EntityAttribute;
 
 /** A full or partial entity from a request (5.4), with the operations that apply it to an existing entity. */
 record EntityFragment(
-        Optional<String> id, Optional<String> type, Map<String, Map<String, Object>> attributes, JsonLdContext context) {
+        Optional<String> id,
+        Optional<String> type,
+        Map<String, Map<String, Object>> attributes,
+        JsonLdContext context) {
 
     private static final int MAX_ATTRIBUTES = 200;
 
@@ -24,7 +27,10 @@ record EntityFragment(
         require(members.size() <= MAX_ATTRIBUTES, "At most " + MAX_ATTRIBUTES + " attributes can be sent at once.");
         Map<String, Map<String, Object>> attributes = new LinkedHashMap<>();
         members.forEach((term, attribute) -> require(
-                attributes.put(NgsiAttributeCodec.toWritableName(term, context), NgsiAttributeCodec.parseFragment(attribute, context)) == null,
+                attributes.put(
+                                NgsiAttributeCodec.toWritableName(term, context),
+                                NgsiAttributeCodec.parseFragment(attribute, context))
+                        == null,
                 term + " is given twice."));
         return new EntityFragment(id, type, attributes, context);
     }
@@ -37,7 +43,9 @@ record EntityFragment(
         return new EntityFragment(
                 Optional.empty(),
                 Optional.empty(),
-                Map.of(NgsiAttributeCodec.toWritableName(term, context), NgsiAttributeCodec.parseFragment(members, context)),
+                Map.of(
+                        NgsiAttributeCodec.toWritableName(term, context),
+                        NgsiAttributeCodec.parseFragment(members, context)),
                 context);
     }
 
@@ -55,7 +63,8 @@ record EntityFragment(
 
     /** Converts this fragment to a complete entity. */
     CityEntity toEntity(String entityId) {
-        return appendTo(new CityEntity(entityId, type.orElseThrow(() -> NgsiException.badData("An entity must have a type.")), Map.of()));
+        return appendTo(new CityEntity(
+                entityId, type.orElseThrow(() -> NgsiException.badData("An entity must have a type.")), Map.of()));
     }
 
     /** Returns a copy without the attributes that the entity already has. */

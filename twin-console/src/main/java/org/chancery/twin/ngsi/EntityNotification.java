@@ -21,13 +21,16 @@ record EntityNotification(CityEntity entity, Optional<EntityChange> change, Inst
         Map<String, Object> extra = deleted ? NgsiJson.of("deletedAt", at.toString()) : NgsiJson.of();
         if (subscription.triggers().contains(Trigger.ATTRIBUTE_DELETED)) {
             change.ifPresent(it -> it.changedAttributes().forEach((name, trigger) -> {
-                if (trigger == Trigger.ATTRIBUTE_DELETED && subscription.watches(name) && representation.includes(name)) {
+                if (trigger == Trigger.ATTRIBUTE_DELETED
+                        && subscription.watches(name)
+                        && representation.includes(name)) {
                     String type = NgsiAttributeCodec.typeOf(
                             it.before().orElseThrow().attributes().get(name));
                     Object nullValue = type.equals("LanguageProperty") ? Map.of("@none", NgsiJson.NULL) : NgsiJson.NULL;
                     extra.put(
                             representation.context().toClientName(name),
-                            representation.toJson(NgsiJson.of("type", type, NgsiAttributeCodec.contentMember(type), nullValue)));
+                            representation.toJson(
+                                    NgsiJson.of("type", type, NgsiAttributeCodec.contentMember(type), nullValue)));
                 }
             }));
         }

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.NgsiService.Response;
 import org.chancery.twin.CityState;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.NgsiService.Response;
 
 /** Retrieves and queries the current state of entities (5.7.1, 5.7.2). */
 final class EntityQueryHandler {
@@ -21,14 +21,17 @@ final class EntityQueryHandler {
         exchange.allowParameters("attrs", FORMAT_PARAMETERS);
         NgsiMediaType media = exchange.negotiate(MEDIA_TYPES);
         JsonLdContext context = exchange.context();
-        EntityRepresentation representation = EntityRepresentation.of(exchange, context, EntityFilter.toStoredNames(exchange.listParameter("attrs"), context));
+        EntityRepresentation representation = EntityRepresentation.of(
+                exchange, context, EntityFilter.toStoredNames(exchange.listParameter("attrs"), context));
         String geometry = geometryProperty(exchange, media, context);
         CityEntity entity = requireEntity(exchange, exchange.segment(1));
         if (!representation.attributes().isEmpty()
                 && entity.attributes().keySet().stream().noneMatch(representation::includes)) {
             throw NgsiException.notFound("such attribute of " + entity.id());
         }
-        Object json = media == NgsiMediaType.GEO_JSON ? representation.toFeature(entity, geometry) : representation.toJson(entity);
+        Object json = media == NgsiMediaType.GEO_JSON
+                ? representation.toFeature(entity, geometry)
+                : representation.toJson(entity);
         return NgsiExchange.ok(json, media, context, Map.of());
     }
 
@@ -48,8 +51,8 @@ final class EntityQueryHandler {
     /** Handles a query sent by POST (6.23). */
     static Response queryByBody(NgsiExchange exchange) {
         exchange.allowParameters(FORMAT_PARAMETERS, NgsiPage.PARAMETERS);
-        Map<String, Object> query =
-                NgsiJson.asObject(exchange.body(), "a Query", Set.of("@context", "type", "entities", "attrs", "q", "geoQ"));
+        Map<String, Object> query = NgsiJson.asObject(
+                exchange.body(), "a Query", Set.of("@context", "type", "entities", "attrs", "q", "geoQ"));
         JsonLdContext context = exchange.context(query);
         return respond(exchange, EntityFilter.of(exchange, query, context), context);
     }
@@ -58,17 +61,22 @@ final class EntityQueryHandler {
         NgsiMediaType media = exchange.negotiate(MEDIA_TYPES);
         EntityRepresentation representation = EntityRepresentation.of(exchange, context, selection.attributes());
         String geometry = geometryProperty(exchange, media, context);
-        NgsiPage<CityEntity> page = selection.page(exchange, entity -> Optional.of(entity).filter(selection::matches));
+        NgsiPage<CityEntity> page =
+                selection.page(exchange, entity -> Optional.of(entity).filter(selection::matches));
         List<?> found = page.items().stream()
-                .map(entity -> media == NgsiMediaType.GEO_JSON ? representation.toFeature(entity, geometry) : representation.toJson(entity))
+                .map(entity -> media == NgsiMediaType.GEO_JSON
+                        ? representation.toFeature(entity, geometry)
+                        : representation.toJson(entity))
                 .toList();
-        Object json = media == NgsiMediaType.GEO_JSON ? NgsiJson.of("type", "FeatureCollection", "features", found) : found;
+        Object json =
+                media == NgsiMediaType.GEO_JSON ? NgsiJson.of("type", "FeatureCollection", "features", found) : found;
         return NgsiExchange.ok(json, media, context, page.headers(media));
     }
 
     private static String geometryProperty(NgsiExchange exchange, NgsiMediaType media, JsonLdContext context) {
         Optional<String> chosen = exchange.parameter("geometryProperty");
-        NgsiException.require(chosen.isEmpty() || media == NgsiMediaType.GEO_JSON, "geometryProperty requires application/geo+json.");
+        NgsiException.require(
+                chosen.isEmpty() || media == NgsiMediaType.GEO_JSON, "geometryProperty requires application/geo+json.");
         return chosen.map(context::toStoredName).orElse(CityVocabulary.LOCATION);
     }
 }

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.chancery.twin.EntityAttribute;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.EntityAttribute;
 
 /**
  * The requested output format for entities: normalized (4.5.1), simplified (4.5.4) or GeoJSON (4.5.16).
@@ -28,7 +28,9 @@ record EntityRepresentation(
                 context,
                 chosen.contains("keyValues") || chosen.contains("simplified"),
                 attributes,
-                exchange.parameter("lang").map(EntityRepresentation::parseLanguages).orElse(List.of()));
+                exchange.parameter("lang")
+                        .map(EntityRepresentation::parseLanguages)
+                        .orElse(List.of()));
     }
 
     private static List<Locale.LanguageRange> parseLanguages(String ranges) {
@@ -60,7 +62,9 @@ record EntityRepresentation(
             return NgsiAttributeCodec.renameSubAttributes(normalized, context::toClientName);
         }
         String contentMember = NgsiAttributeCodec.contentMember(normalized.get("type"));
-        return contentMember.equals("languageMap") ? Map.of(contentMember, normalized.get(contentMember)) : normalized.get(contentMember);
+        return contentMember.equals("languageMap")
+                ? Map.of(contentMember, normalized.get(contentMember))
+                : normalized.get(contentMember);
     }
 
     /** @param geometry the attribute to use as the feature's geometry */

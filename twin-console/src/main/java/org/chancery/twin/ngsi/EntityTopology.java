@@ -14,10 +14,12 @@ import org.chancery.twin.CityVocabulary;
 final class EntityTopology {
 
     /** All other city types, including any added later, are part of the topology. */
-    private static final Set<String> EXEMPT_TYPES = Set.of(CityVocabulary.PARCEL, CityVocabulary.BUILDING, CityVocabulary.SCHOOL, CityVocabulary.COMPANY);
+    private static final Set<String> EXEMPT_TYPES =
+            Set.of(CityVocabulary.PARCEL, CityVocabulary.BUILDING, CityVocabulary.SCHOOL, CityVocabulary.COMPANY);
 
     /** An entity of any type is part of the topology if it has one of these. */
-    private static final List<String> MARKER_ATTRIBUTES = List.of(CityVocabulary.ON_CORRIDOR, CityVocabulary.PERIOD, CityVocabulary.PERSONAL);
+    private static final List<String> MARKER_ATTRIBUTES =
+            List.of(CityVocabulary.ON_CORRIDOR, CityVocabulary.PERIOD, CityVocabulary.PERSONAL);
 
     private EntityTopology() {}
 
@@ -29,8 +31,9 @@ final class EntityTopology {
     private static Optional<List<?>> of(CityEntity entity) {
         boolean topological = NgsiVocabulary.TYPES.contains(entity.type()) && !EXEMPT_TYPES.contains(entity.type());
         return topological || MARKER_ATTRIBUTES.stream().anyMatch(entity.attributes()::containsKey)
-                ? Optional.of(
-                        NgsiVocabulary.TOPOLOGY_ATTRIBUTES.stream().map(entity.attributes()::get).toList())
+                ? Optional.of(NgsiVocabulary.TOPOLOGY_ATTRIBUTES.stream()
+                        .map(entity.attributes()::get)
+                        .toList())
                 : Optional.empty();
     }
 }

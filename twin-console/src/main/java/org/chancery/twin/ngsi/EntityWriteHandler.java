@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
-import org.chancery.twin.EntityAttribute;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.EntityAttribute;
 import org.chancery.twin.NgsiService.Response;
 
 /** Creates, updates and deletes single entities (5.6.1 to 5.6.6, 5.6.17 to 5.6.19). */
@@ -67,7 +67,8 @@ record EntityWriteHandler(EntityWriter writer) {
                 .map(JsonLdContext::toIri)
                 .toList();
         List<?> notUpdated = skipped.stream()
-                .map(name -> NgsiJson.of("attributeName", JsonLdContext.toIri(name), "reason", "The attribute already exists."))
+                .map(name -> NgsiJson.of(
+                        "attributeName", JsonLdContext.toIri(name), "reason", "The attribute already exists."))
                 .toList();
         return NgsiExchange.jsonResponse(207, NgsiJson.of("updated", updated, "notUpdated", notUpdated));
     }
@@ -90,12 +91,15 @@ record EntityWriteHandler(EntityWriter writer) {
         return changeAttribute(exchange, EntityFragment::appendTo);
     }
 
-    private Response changeAttribute(NgsiExchange exchange, BiFunction<EntityFragment, CityEntity, CityEntity> operation) {
+    private Response changeAttribute(
+            NgsiExchange exchange, BiFunction<EntityFragment, CityEntity, CityEntity> operation) {
         exchange.allowParameters();
         String id = entityId(exchange);
         EntityFragment fragment = EntityFragment.ofAttribute(exchange.segment(3), exchange);
         Set<String> names = fragment.attributes().keySet();
-        writer.write(exchange, changes -> changes.put(operation.apply(fragment, requireAttributes(changes, id, names)), names));
+        writer.write(
+                exchange,
+                changes -> changes.put(operation.apply(fragment, requireAttributes(changes, id, names)), names));
         return NgsiExchange.NO_CONTENT;
     }
 

@@ -44,7 +44,8 @@ final class EntityWriter {
             throw Kind.FORBIDDEN.exception("Only city operators and administrators can write. Nothing was changed.");
         }
         append(() -> {
-            EntityChangeSet changes = new EntityChangeSet(exchange, validator, new NgsiAuditTrail(exchange, node, clock.instant()));
+            EntityChangeSet changes =
+                    new EntityChangeSet(exchange, validator, new NgsiAuditTrail(exchange, node, clock.instant()));
             operation.accept(changes);
             return changes.events();
         });

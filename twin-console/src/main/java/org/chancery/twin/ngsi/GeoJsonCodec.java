@@ -45,7 +45,8 @@ final class GeoJsonCodec {
         try {
             geometry = parseGeometry((String) members.get("type"), members.get("coordinates"));
         } catch (IllegalArgumentException e) {
-            throw NgsiException.badData("A line has two positions or more; a ring has four or more and ends where it begins.");
+            throw NgsiException.badData(
+                    "A line has two positions or more; a ring has four or more and ends where it begins.");
         }
         require(geometry.getNumPoints() <= MAX_POSITIONS, "A geometry has at most " + MAX_POSITIONS + " positions.");
         require(geometry.isValid(), "The geometry is not valid: its rings cross, or it has no extent.");
@@ -57,7 +58,8 @@ final class GeoJsonCodec {
             case "Point" -> FACTORY.createPoint(parsePosition(json));
             case "MultiPoint" -> FACTORY.createMultiPointFromCoords(parsePositions(json));
             case "LineString" -> parseLine(json);
-            case "MultiLineString" -> FACTORY.createMultiLineString(parseArray(json, GeoJsonCodec::parseLine, LineString[]::new));
+            case "MultiLineString" ->
+                FACTORY.createMultiLineString(parseArray(json, GeoJsonCodec::parseLine, LineString[]::new));
             case "Polygon" -> parsePolygon(json);
             default -> FACTORY.createMultiPolygon(parseArray(json, GeoJsonCodec::parsePolygon, Polygon[]::new));
         };
@@ -68,7 +70,8 @@ final class GeoJsonCodec {
     }
 
     private static Polygon parsePolygon(Object json) {
-        LinearRing[] rings = parseArray(json, ring -> FACTORY.createLinearRing(parsePositions(ring)), LinearRing[]::new);
+        LinearRing[] rings =
+                parseArray(json, ring -> FACTORY.createLinearRing(parsePositions(ring)), LinearRing[]::new);
         return FACTORY.createPolygon(rings[0], Arrays.copyOfRange(rings, 1, rings.length));
     }
 
@@ -108,8 +111,8 @@ final class GeoJsonCodec {
                         .toList();
             case Polygon polygon ->
                 IntStream.rangeClosed(0, polygon.getNumInteriorRing())
-                        .mapToObj(
-                                i -> toCoordinates(i == 0 ? polygon.getExteriorRing() : polygon.getInteriorRingN(i - 1)))
+                        .mapToObj(i ->
+                                toCoordinates(i == 0 ? polygon.getExteriorRing() : polygon.getInteriorRingN(i - 1)))
                         .toList();
             default ->
                 IntStream.range(0, geometry.getNumGeometries())

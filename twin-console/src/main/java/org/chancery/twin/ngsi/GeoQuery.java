@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.chancery.twin.EntityAttribute;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.EntityAttribute;
 import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.util.AffineTransformation;
@@ -29,9 +29,11 @@ record GeoQuery(String property, Predicate<Geometry> relation) {
         Object coordinates = members.get("coordinates") instanceof String text
                 ? NgsiJson.parse(text.getBytes(StandardCharsets.UTF_8), NgsiException.Kind.BAD_DATA)
                 : members.get("coordinates");
-        Geometry reference = GeoJsonCodec.parse(NgsiJson.of("type", members.get("geometry"), "coordinates", coordinates));
+        Geometry reference =
+                GeoJsonCodec.parse(NgsiJson.of("type", members.get("geometry"), "coordinates", coordinates));
         return new GeoQuery(
-                context.toStoredName(NgsiJson.asString(members.getOrDefault("geoproperty", CityVocabulary.LOCATION), "geoproperty")),
+                context.toStoredName(
+                        NgsiJson.asString(members.getOrDefault("geoproperty", CityVocabulary.LOCATION), "geoproperty")),
                 parseRelation(NgsiJson.asString(members.get("georel"), "georel"), reference));
     }
 
@@ -50,14 +52,16 @@ record GeoQuery(String property, Predicate<Geometry> relation) {
             case "disjoint" -> target -> target.disjoint(reference);
             case "overlaps" -> target -> target.overlaps(reference);
             default ->
-                throw NgsiException.badData("georel must be near;maxDistance==METRES, near;minDistance==METRES, within, contains,"
-                        + " intersects, equals, disjoint or overlaps.");
+                throw NgsiException.badData(
+                        "georel must be near;maxDistance==METRES, near;minDistance==METRES, within, contains,"
+                                + " intersects, equals, disjoint or overlaps.");
         };
     }
 
     /** Finds the nearest points in a planar projection centred on the reference, then measures them on the sphere. */
     private static double distanceMetres(Geometry target, Geometry reference) {
-        double longitudeScale = Math.cos(Math.toRadians(reference.getEnvelopeInternal().centre().y));
+        double longitudeScale =
+                Math.cos(Math.toRadians(reference.getEnvelopeInternal().centre().y));
         AffineTransformation projection = AffineTransformation.scaleInstance(longitudeScale, 1);
         Coordinate[] ends = DistanceOp.nearestPoints(projection.transform(target), projection.transform(reference));
         double from = Math.toRadians(ends[0].y);

@@ -30,14 +30,16 @@ record JsonLdContext(Map<String, String> terms, Object source) {
 
     /** Returns the stored name for a client's type or attribute name. */
     String toStoredName(String term) {
-        NgsiException.require(TERM.matcher(term).matches() || NgsiJson.isUri(term), term + " is not a valid name (4.6.2).");
+        NgsiException.require(
+                TERM.matcher(term).matches() || NgsiJson.isUri(term), term + " is not a valid name (4.6.2).");
         String iri = expand(term);
         return STORED.compact(iri).orElse(iri);
     }
 
     /** Returns the stored name, rejecting the entity keywords {@code id} and {@code type}. */
     String toStoredNonKeyword(String term) {
-        NgsiException.require(!term.equals("id") && !term.equals("type"), term + " is a keyword and cannot be used as a name.");
+        NgsiException.require(
+                !term.equals("id") && !term.equals("type"), term + " is a keyword and cannot be used as a name.");
         return toStoredName(term);
     }
 
@@ -91,7 +93,9 @@ record JsonLdContext(Map<String, String> terms, Object source) {
     }
 
     private Optional<String> compact(String iri) {
-        String plain = iri.startsWith(NgsiVocabulary.DEFAULT_NAMESPACE) ? iri.substring(NgsiVocabulary.DEFAULT_NAMESPACE.length()) : "";
+        String plain = iri.startsWith(NgsiVocabulary.DEFAULT_NAMESPACE)
+                ? iri.substring(NgsiVocabulary.DEFAULT_NAMESPACE.length())
+                : "";
         return findTerm(NgsiVocabulary.CORE_TERMS, iri)
                 .or(() -> findTerm(terms, iri))
                 .or(() -> Optional.of(plain))

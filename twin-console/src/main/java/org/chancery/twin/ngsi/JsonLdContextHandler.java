@@ -11,9 +11,9 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.NgsiService;
 import org.chancery.twin.NgsiService.Response;
+import org.chancery.twin.TwinReadModel;
 
 /**
  * Resolves and hosts contexts: two built in, plus those uploaded by clients (5.13). Remote contexts are never fetched.
@@ -86,7 +86,8 @@ final class JsonLdContextHandler {
         definitions.forEach((term, definition) -> {
             if (!term.startsWith("@")) {
                 Object iri = definition instanceof Map
-                        ? NgsiJson.asObject(definition, "the term " + term, TERM_KEYWORDS).get("@id")
+                        ? NgsiJson.asObject(definition, "the term " + term, TERM_KEYWORDS)
+                                .get("@id")
                         : definition;
                 given.put(term, NgsiJson.asString(iri, "The IRI of " + term));
             } else if (!KEYWORDS.contains(term)) {
@@ -95,7 +96,8 @@ final class JsonLdContextHandler {
         });
         given.values().removeIf(iri -> iri.startsWith("@")); // keyword aliases, as in the core context
         terms.putAll(given);
-        given.forEach((term, iri) -> terms.put(term, NgsiJson.asUri(JsonLdContext.expandPrefix(iri, terms), "The IRI of " + term)));
+        given.forEach((term, iri) ->
+                terms.put(term, NgsiJson.asUri(JsonLdContext.expandPrefix(iri, terms), "The IRI of " + term)));
     }
 
     /** Adds a hosted context (5.13.2). */
@@ -142,7 +144,8 @@ final class JsonLdContextHandler {
     /** Serves a context (5.13.4). */
     Response serve(NgsiExchange exchange) {
         exchange.allowParameters("details");
-        Object source = findByName(exchange.segment(1), exchange.readModel()).orElseThrow(() -> NgsiException.notFound("such @context"));
+        Object source = findByName(exchange.segment(1), exchange.readModel())
+                .orElseThrow(() -> NgsiException.notFound("such @context"));
         if (exchange.booleanParameter("details")) {
             return NgsiExchange.jsonResponse(200, details(exchange, exchange.segment(1)));
         }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.chancery.twin.EntityAttribute;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.EntityAttribute;
 
 /** Reads attributes from normalized or concise JSON, and writes them normalized (4.5.2, 4.5.3, 4.5.18, 4.7). */
 final class NgsiAttributeCodec {
@@ -21,14 +21,16 @@ final class NgsiAttributeCodec {
             Set.of("type", "value", "object", "languageMap", "observedAt", "unitCode", "lang");
 
     /** Names that the standard reserves for features outside the supported subset. */
-    private static final Set<String> UNSUPPORTED_NAMES = Set.of(("datasetId scope expiresAt createdAt modifiedAt deletedAt"
-                    + " instanceId json vocab valueList objectList objectType valueType entity entityList ngsildproof"
-                    + " previousValue previousObject previousLanguageMap values")
-            .split(" "));
+    private static final Set<String> UNSUPPORTED_NAMES =
+            Set.of(("datasetId scope expiresAt createdAt modifiedAt deletedAt"
+                            + " instanceId json vocab valueList objectList objectType valueType entity entityList ngsildproof"
+                            + " previousValue previousObject previousLanguageMap values")
+                    .split(" "));
 
     private static final Set<String> UNSUPPORTED_TYPES =
             Set.of("JsonProperty", "VocabProperty", "VocabularyProperty", "ListProperty", "ListRelationship");
-    private static final Set<String> GEO_PROPERTIES = Set.of(CityVocabulary.LOCATION, "observationSpace", "operationSpace");
+    private static final Set<String> GEO_PROPERTIES =
+            Set.of(CityVocabulary.LOCATION, "observationSpace", "operationSpace");
 
     private NgsiAttributeCodec() {}
 
@@ -88,7 +90,8 @@ final class NgsiAttributeCodec {
         metadata.replaceAll((member, json) -> switch (member) {
             case "observedAt" -> NgsiJson.asInstant(json, member).toString();
             case "unitCode" -> NgsiJson.asString(json, member);
-            case "value", "object", "languageMap", "lang" -> throw NgsiException.badData("A " + type + " has no " + member + ".");
+            case "value", "object", "languageMap", "lang" ->
+                throw NgsiException.badData("A " + type + " has no " + member + ".");
             default -> toJson(parse(member, json));
         });
         return switch (type) {
@@ -154,7 +157,9 @@ final class NgsiAttributeCodec {
         Map<String, Object> renamed = new LinkedHashMap<>();
         json.forEach((name, member) -> {
             boolean reserved = RESERVED_MEMBERS.contains(name) || !(member instanceof Map);
-            renamed.put(reserved ? name : names.apply(name), reserved ? member : renameSubAttributes(NgsiJson.asObject(member, name), names));
+            renamed.put(
+                    reserved ? name : names.apply(name),
+                    reserved ? member : renameSubAttributes(NgsiJson.asObject(member, name), names));
         });
         return renamed;
     }

@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.twin.NgsiService;
 import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.NgsiService;
 
 /**
  * Audit records that identify the author of each write (I7). Each record directly precedes its event in the same
@@ -44,7 +44,8 @@ final class NgsiAuditTrail {
 
     /** @param key an entity id, or a key built by this class */
     static Optional<NgsiService.Write> findLastWrite(TwinReadModel readModel, String key) {
-        return readModel.document(COLLECTION, key)
+        return readModel
+                .document(COLLECTION, key)
                 .map(NgsiAuditTrail::parse)
                 .map(entry -> new NgsiService.Write((String) entry.get("by"), Instant.parse((String) entry.get("at"))));
     }

@@ -18,9 +18,9 @@ import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.NgsiService;
 import org.chancery.twin.TwinJournal;
 import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.NgsiService;
 import org.chancery.twin.ngsi.NgsiException.Kind;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,12 +62,14 @@ public final class NgsiContextBroker implements NgsiService, AutoCloseable {
             NotificationPolicy policy,
             Clock clock) {
         this.readModels = readModels;
-        EntityWriter writer = new EntityWriter(journal, validator, members.map(ClusterMessaging::self).orElse(STANDALONE_NODE), clock);
+        EntityWriter writer = new EntityWriter(
+                journal, validator, members.map(ClusterMessaging::self).orElse(STANDALONE_NODE), clock);
         sender = new NgsiNotificationSender(policy);
         notifier = new SubscriptionDispatcher(journal, readModels.apply(CityServices.TWIN), writer, sender, clock);
         registerReadRoutes();
         registerWriteRoutes(new EntityWriteHandler(writer), new EntityBatchHandler(writer));
-        registerDocumentRoutes(new SubscriptionHandler(writer, notifier, policy.hosts(), clock), new JsonLdContextHandler(writer));
+        registerDocumentRoutes(
+                new SubscriptionHandler(writer, notifier, policy.hosts(), clock), new JsonLdContextHandler(writer));
         forwarder = members.map(others -> new NgsiWriteForwarder(others, journal, this::handleLocally));
     }
 
@@ -207,7 +209,9 @@ public final class NgsiContextBroker implements NgsiService, AutoCloseable {
     @Override
     public Authorship authorship(Actor actor, String entity) {
         TwinReadModel readModel = readModels.apply(actor);
-        return new Authorship(NgsiAuditTrail.findLastWrite(readModel, entity), NgsiAuditTrail.findLastWrite(readModel, NgsiAuditTrail.topologyKey(entity)));
+        return new Authorship(
+                NgsiAuditTrail.findLastWrite(readModel, entity),
+                NgsiAuditTrail.findLastWrite(readModel, NgsiAuditTrail.topologyKey(entity)));
     }
 
     @Override

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.NgsiService.Response;
 import org.chancery.twin.CityState;
+import org.chancery.twin.NgsiService.Response;
 
 /** Lists the entity types and attributes in use (5.7.5 to 5.7.10). */
 final class NgsiDiscoveryHandler {
@@ -105,7 +105,8 @@ final class NgsiDiscoveryHandler {
         return exchange.ok(
                 exchange.booleanParameter("details")
                         ? names.stream().map(name -> describer.apply(all, name)).toList()
-                        : NgsiJson.of("id", "urn:ngsi-ld:" + type + ":city", "type", type, member, all.toClientNames(names)),
+                        : NgsiJson.of(
+                                "id", "urn:ngsi-ld:" + type + ":city", "type", type, member, all.toClientNames(names)),
                 all.context);
     }
 
@@ -118,8 +119,13 @@ final class NgsiDiscoveryHandler {
     /** @param members the members of 5.2.28 to include, which differ by operation */
     private Map<String, Object> attribute(String name, String... members) {
         Usage usage = attributes.get(name);
-        Map<String, Object> all =
-                NgsiJson.of("attributeCount", usage.count, "attributeTypes", usage.kinds, "typeNames", toClientNames(usage.related));
+        Map<String, Object> all = NgsiJson.of(
+                "attributeCount",
+                usage.count,
+                "attributeTypes",
+                usage.kinds,
+                "typeNames",
+                toClientNames(usage.related));
         Map<String, Object> json = baseJson(name, "Attribute", "attributeName");
         List.of(members).forEach(member -> json.put(member, all.get(member)));
         return json;

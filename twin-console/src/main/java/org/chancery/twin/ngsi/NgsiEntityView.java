@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.twin.EntityAttribute;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.DeviceCommand;
-import org.chancery.twin.ReadingQuality;
-import org.chancery.twin.SensorReading;
 import org.chancery.twin.CityState;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.DeviceCommand;
+import org.chancery.twin.EntityAttribute;
+import org.chancery.twin.ReadingQuality;
+import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinEvent;
 
 /**
  * Builds the NGSI-LD view of an entity, with static, reported and desired values as attributes. Queries, counts and
@@ -58,7 +58,8 @@ final class NgsiEntityView {
     static Optional<EntityAttribute> toLocation(SensorReading longitude, SensorReading latitude) {
         return longitude.value() instanceof Double x && latitude.value() instanceof Double y
                 ? Optional.of(new EntityAttribute.GeoProperty(
-                        GeoJsonCodec.point(x, y), Map.of("observedAt", longitude.at().toString())))
+                        GeoJsonCodec.point(x, y),
+                        Map.of("observedAt", longitude.at().toString())))
                 : Optional.empty();
     }
 

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.NgsiService;
 import org.chancery.twin.NgsiService.Response;
+import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.ngsi.NgsiException.Kind;
 
 /**
@@ -34,12 +34,13 @@ final class NgsiExchange {
      * Parameters and options defined by the standard. If not implemented, they are reported as unsupported, not
      * invalid.
      */
-    private static final Set<String> STANDARD_PARAMETERS = Set.of(("aggrMethods aggrPeriodDuration aggregatedValues attrs"
-                    + " collation concise containedBy csf datasetId deleteAll details drop entityMap entityMapLifetime"
-                    + " expandValues format geometryProperty join joinLevel jsonKeys keep keyValues kind lang observedAt"
-                    + " omit options orderBy orderFrom orderGeometry pick reload scopeQ simplified splitEntities"
-                    + " sysAttrs type")
-            .split(" "));
+    private static final Set<String> STANDARD_PARAMETERS =
+            Set.of(("aggrMethods aggrPeriodDuration aggregatedValues attrs"
+                            + " collation concise containedBy csf datasetId deleteAll details drop entityMap entityMapLifetime"
+                            + " expandValues format geometryProperty join joinLevel jsonKeys keep keyValues kind lang observedAt"
+                            + " omit options orderBy orderFrom orderGeometry pick reload scopeQ simplified splitEntities"
+                            + " sysAttrs type")
+                    .split(" "));
 
     private static final Pattern LINK = Pattern.compile("<([^<>]*+)>([^<]*+)");
 
@@ -114,7 +115,8 @@ final class NgsiExchange {
 
     /** Rejects all other parameters (6.3.20). {@code local} is always allowed, since there are no other sources. */
     void allowParameters(String... lists) {
-        Set<String> supported = Set.of((String.join(" ", lists) + " local").trim().split(" +"));
+        Set<String> supported =
+                Set.of((String.join(" ", lists) + " local").trim().split(" +"));
         requireSupported(parameters.keySet(), supported, "The parameter ");
     }
 
@@ -201,18 +203,24 @@ final class NgsiExchange {
 
     private byte[] bodyBytes() {
         boolean patch = method().equals("PATCH") && contentType().equals("application/merge-patch+json");
-        if (!patch && NgsiMediaType.find(contentType()).filter(JSON_TYPES::contains).isEmpty()) {
+        if (!patch
+                && NgsiMediaType.find(contentType())
+                        .filter(JSON_TYPES::contains)
+                        .isEmpty()) {
             throw Kind.MEDIA_TYPE.exception("The body must be application/json or application/ld+json.");
         }
         if (request.body().length > NgsiService.MAX_BODY_BYTES) {
-            throw Kind.TOO_LARGE.exception("A body has at most " + NgsiService.MAX_BODY_BYTES + " bytes. Send it in parts.");
+            throw Kind.TOO_LARGE.exception(
+                    "A body has at most " + NgsiService.MAX_BODY_BYTES + " bytes. Send it in parts.");
         }
         return request.body();
     }
 
     /** Returns the context from the {@code Link} header, defaulting to the city context (6.3.5). */
     JsonLdContext context() {
-        return linkedContext().map(url -> JsonLdContextHandler.resolve(url, readModel)).orElseGet(() -> JsonLdContext.city(baseUrl()));
+        return linkedContext()
+                .map(url -> JsonLdContextHandler.resolve(url, readModel))
+                .orElseGet(() -> JsonLdContext.city(baseUrl()));
     }
 
     /** Returns the context of a document in the body, and removes it from the document (6.3.5). */
@@ -229,7 +237,8 @@ final class NgsiExchange {
 
     void requireOneContext() {
         require(
-                !contentType().equals(NgsiMediaType.JSON_LD.type) || linkedContext().isEmpty(),
+                !contentType().equals(NgsiMediaType.JSON_LD.type)
+                        || linkedContext().isEmpty(),
                 "With application/ld+json the @context is in the body, not in a Link header.");
     }
 

@@ -65,7 +65,8 @@ final class NgsiJson {
             case BigInteger huge -> huge.doubleValue();
             case Double number when number.isInfinite() -> throw NgsiException.badData("A number is too large.");
             case String text
-            when !StandardCharsets.UTF_8.newEncoder().canEncode(text) -> throw NgsiException.badData("A string is not valid Unicode.");
+            when !StandardCharsets.UTF_8.newEncoder().canEncode(text) ->
+                throw NgsiException.badData("A string is not valid Unicode.");
             default -> json;
         };
     }
@@ -156,7 +157,8 @@ final class NgsiJson {
 
     static Instant asInstant(Object json, String label) {
         return tryParseInstant(asString(json, label))
-                .orElseThrow(() -> NgsiException.badData(label + " must be a time in UTC, such as 2026-03-01T08:00:00Z."));
+                .orElseThrow(
+                        () -> NgsiException.badData(label + " must be a time in UTC, such as 2026-03-01T08:00:00Z."));
     }
 
     static Optional<Instant> tryParseInstant(String text) {

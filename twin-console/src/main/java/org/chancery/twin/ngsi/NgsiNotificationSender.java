@@ -53,7 +53,9 @@ final class NgsiNotificationSender implements AutoCloseable {
                 "notifiedAt",
                 now.toString(),
                 "data",
-                endpoint.accept() == NgsiMediaType.GEO_JSON ? NgsiJson.of("type", "FeatureCollection", "features", data) : data);
+                endpoint.accept() == NgsiMediaType.GEO_JSON
+                        ? NgsiJson.of("type", "FeatureCollection", "features", data)
+                        : data);
         Map<String, String> headers = new LinkedHashMap<>(endpoint.headers());
         headers.put("Content-Type", endpoint.accept().type);
         if (endpoint.accept() == NgsiMediaType.JSON) {
@@ -63,11 +65,14 @@ final class NgsiNotificationSender implements AutoCloseable {
         }
         try {
             if (endpoint.isMqtt()) {
-                MqttNotificationPublisher.publish(endpoint, NgsiJson.write(NgsiJson.of("metadata", headers, "body", notification)));
+                MqttNotificationPublisher.publish(
+                        endpoint, NgsiJson.write(NgsiJson.of("metadata", headers, "body", notification)));
                 return Optional.empty();
             }
             int status = post(endpoint, headers, NgsiJson.write(notification));
-            return status / 100 == 2 ? Optional.empty() : Optional.of("The endpoint responded with status " + status + ".");
+            return status / 100 == 2
+                    ? Optional.empty()
+                    : Optional.of("The endpoint responded with status " + status + ".");
         } catch (ExecutionException e) {
             return describeFailure(e.getCause());
         } catch (InterruptedException e) {
@@ -85,9 +90,8 @@ final class NgsiNotificationSender implements AutoCloseable {
     /** Posts the body and returns the status, without reading the response body. */
     private int post(SubscriptionEndpoint endpoint, Map<String, String> headers, String body)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(endpoint.uri())
-                .timeout(TIMEOUT)
-                .POST(HttpRequest.BodyPublishers.ofString(body));
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(endpoint.uri()).timeout(TIMEOUT).POST(HttpRequest.BodyPublishers.ofString(body));
         headers.forEach(request::header);
         HttpResponse<InputStream> response = http().send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
         response.body().close();

@@ -28,7 +28,8 @@ record NgsiPage<T>(List<T> items, List<String> links, Optional<Integer> count) {
         boolean count = exchange.booleanParameter("count");
         NgsiException.require(limit > 0 || count, "limit=0 requires count=true.");
         if (limit > MAX_LIMIT) {
-            throw NgsiException.Kind.TOO_MANY.exception("A page has at most " + MAX_LIMIT + " results. Follow the 'next' link.");
+            throw NgsiException.Kind.TOO_MANY.exception(
+                    "A page has at most " + MAX_LIMIT + " results. Follow the 'next' link.");
         }
         List<T> items = new ArrayList<>();
         int found = 0;

@@ -46,8 +46,8 @@ sealed interface NgsiQueryCondition {
         private Stream<?> targets(Object attribute) {
             Stream<?> found = descend(Stream.of(attribute), path.subList(1, path.size()));
             if (!NgsiAttributeCodec.RESERVED_MEMBERS.contains(path.getLast())) {
-                found = found.map(
-                        json -> json instanceof Map<?, ?> it ? it.get(NgsiAttributeCodec.contentMember(it.get("type"))) : json);
+                found = found.map(json ->
+                        json instanceof Map<?, ?> it ? it.get(NgsiAttributeCodec.contentMember(it.get("type"))) : json);
             }
             return descend(found, valuePath).filter(Objects::nonNull);
         }

@@ -49,7 +49,8 @@ final class NgsiQueryParser {
     }
 
     private NgsiQueryCondition parseOr(int depth) {
-        return new NgsiQueryCondition.Or(parseList("|", () -> new NgsiQueryCondition.And(parseList(";", () -> parseFactor(depth)))));
+        return new NgsiQueryCondition.Or(parseList(
+                "|", () -> new NgsiQueryCondition.And(parseList(";", () -> parseFactor(depth)))));
     }
 
     private NgsiQueryCondition parseFactor(int depth) {
@@ -68,7 +69,8 @@ final class NgsiQueryParser {
     }
 
     private NgsiQueryCondition parseTerm() {
-        List<String> path = parseList(".", () -> context.toStoredName(nextToken(NAME).orElseThrow(() -> expected("a name"))));
+        List<String> path =
+                parseList(".", () -> context.toStoredName(nextToken(NAME).orElseThrow(() -> expected("a name"))));
         if (consume("{")) {
             throw NgsiException.unsupported("A condition on a linked entity");
         }
@@ -79,7 +81,8 @@ final class NgsiQueryParser {
         if (path.size() + valuePath.size() > MAX_DEPTH) {
             throw tooComplex();
         }
-        return new NgsiQueryCondition.Term(path, valuePath, nextToken(OPERATOR).map(this::parseComparison).orElse(values -> true));
+        return new NgsiQueryCondition.Term(
+                path, valuePath, nextToken(OPERATOR).map(this::parseComparison).orElse(values -> true));
     }
 
     private Predicate<List<?>> parseComparison(String operator) {
@@ -109,7 +112,8 @@ final class NgsiQueryParser {
         while (consume(",")) {
             listed.add(parseValue());
         }
-        return target -> listed.stream().anyMatch(value -> compare(target, value).equals(Optional.of(0)));
+        return target ->
+                listed.stream().anyMatch(value -> compare(target, value).equals(Optional.of(0)));
     }
 
     private static Predicate<Object> comparing(Object value, IntPredicate accepts) {
@@ -158,7 +162,9 @@ final class NgsiQueryParser {
 
     private String parseBarePattern() {
         int start = position;
-        for (int open = 0; position < text.length() && (open > 0 || ";|)".indexOf(text.charAt(position)) < 0); position++) {
+        for (int open = 0;
+                position < text.length() && (open > 0 || ";|)".indexOf(text.charAt(position)) < 0);
+                position++) {
             switch (text.charAt(position)) {
                 case '(' -> open++;
                 case ')' -> open--;

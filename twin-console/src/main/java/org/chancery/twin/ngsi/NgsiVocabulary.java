@@ -54,12 +54,18 @@ public final class NgsiVocabulary {
             Map.entry(CityVocabulary.ENERGY, "KWH"),
             Map.entry(CityVocabulary.POWER, "KWT"));
 
-    private static final List<String> CONTROLLABLE =
-            List.of(CityVocabulary.PROGRAMME, CityVocabulary.MESSAGE, CityVocabulary.SERVICE, CityVocabulary.SWITCH, CityVocabulary.REGIME);
+    private static final List<String> CONTROLLABLE = List.of(
+            CityVocabulary.PROGRAMME,
+            CityVocabulary.MESSAGE,
+            CityVocabulary.SERVICE,
+            CityVocabulary.SWITCH,
+            CityVocabulary.REGIME);
 
     /** The attributes of city entities that only devices and cases may set. */
     static final Set<String> DYNAMIC_ATTRIBUTES = Set.copyOf(Stream.of(
-                    UNITS.keySet().stream(), CONTROLLABLE.stream(), CONTROLLABLE.stream().map(NgsiVocabulary::desiredName))
+                    UNITS.keySet().stream(),
+                    CONTROLLABLE.stream(),
+                    CONTROLLABLE.stream().map(NgsiVocabulary::desiredName))
             .flatMap(names -> names)
             .toList());
 
@@ -133,7 +139,8 @@ public final class NgsiVocabulary {
 
     /** Returns the subset of the core context (annex B) needed to read our entities and notifications as JSON-LD. */
     private static Map<String, Object> coreContext() {
-        Map<String, Object> terms = NgsiJson.of("@version", 1.1, "@vocab", DEFAULT_NAMESPACE, "id", "@id", "type", "@type");
+        Map<String, Object> terms =
+                NgsiJson.of("@version", 1.1, "@vocab", DEFAULT_NAMESPACE, "id", "@id", "type", "@type");
         terms.putAll(CORE_TERMS);
         Stream.of("Property Relationship GeoProperty LanguageProperty Notification unitCode lang data".split(" "))
                 .forEach(term -> terms.put(term, NGSI_LD + term));

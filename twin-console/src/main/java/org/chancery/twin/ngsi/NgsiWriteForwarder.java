@@ -13,11 +13,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.ClusterMessaging;
-import org.chancery.twin.TwinJournal;
+import org.chancery.ledger.LedgerException;
 import org.chancery.twin.NgsiService.Request;
 import org.chancery.twin.NgsiService.Response;
+import org.chancery.twin.TwinJournal;
 import org.chancery.twin.ngsi.NgsiException.Kind;
 
 /**
@@ -49,14 +49,18 @@ final class NgsiWriteForwarder {
      * @param localHandler handles a request locally; returns empty, having changed nothing, if this node is not the
      *     leader
      */
-    NgsiWriteForwarder(ClusterMessaging members, TwinJournal journal, Function<NgsiRequestEnvelope, Optional<Response>> localHandler) {
+    NgsiWriteForwarder(
+            ClusterMessaging members,
+            TwinJournal journal,
+            Function<NgsiRequestEnvelope, Optional<Response>> localHandler) {
         this.members = members;
         this.journal = journal;
         this.localHandler = localHandler;
         members.registerHandler(LEADER_PROBE, payload -> journal.isWritable() ? YES : NO);
         members.registerHandler(
                 WRITE,
-                envelope -> localHandler.apply(NgsiJson.read(new String(envelope, UTF_8), NgsiRequestEnvelope.class))
+                envelope -> localHandler
+                        .apply(NgsiJson.read(new String(envelope, UTF_8), NgsiRequestEnvelope.class))
                         .map(response -> NgsiJson.write(response).getBytes(UTF_8))
                         .orElse(NO));
     }
@@ -73,7 +77,9 @@ final class NgsiWriteForwarder {
             while (System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted()) {
                 Optional<Response> reply = journal.isWritable()
                         ? localHandler.apply(envelope)
-                        : members.leader().filter(this::isLeader).flatMap(leader -> sendAndAwaitVisible(leader, envelope));
+                        : members.leader()
+                                .filter(this::isLeader)
+                                .flatMap(leader -> sendAndAwaitVisible(leader, envelope));
                 if (reply.isPresent()) {
                     return reply;
                 }
@@ -87,7 +93,8 @@ final class NgsiWriteForwarder {
 
     private boolean isLeader(String member) {
         try {
-            return !member.equals(members.self()) && Arrays.equals(YES, members.request(member, LEADER_PROBE, NO, RESPONSE_TIMEOUT));
+            return !member.equals(members.self())
+                    && Arrays.equals(YES, members.request(member, LEADER_PROBE, NO, RESPONSE_TIMEOUT));
         } catch (LedgerException e) {
             return false;
         }
@@ -120,8 +127,8 @@ final class NgsiWriteForwarder {
         Map<String, String> headers = new HashMap<>(original.headers());
         headers.keySet().retainAll(FORWARDED_HEADERS);
         Request request = new Request(original.method(), original.site(), original.target(), headers, original.body());
-        byte[] payload =
-                NgsiJson.write(new NgsiRequestEnvelope(envelope.id(), envelope.actor(), request)).getBytes(UTF_8);
+        byte[] payload = NgsiJson.write(new NgsiRequestEnvelope(envelope.id(), envelope.actor(), request))
+                .getBytes(UTF_8);
         return Optional.of(members.request(leader, WRITE, payload, COMMIT_TIMEOUT))
                 .filter(reply -> reply.length > 0)
                 .map(reply -> NgsiJson.read(new String(reply, UTF_8), Response.class));

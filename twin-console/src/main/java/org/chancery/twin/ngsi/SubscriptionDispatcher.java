@@ -13,10 +13,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.chancery.engine.EngineException;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityState;
 import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinJournal;
 import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.CityState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +58,12 @@ final class SubscriptionDispatcher implements AutoCloseable {
     private long lastPersistNanos = System.nanoTime() - PERSIST_INTERVAL.toNanos();
 
     /** @param readModel a read model without the readings of personal devices */
-    SubscriptionDispatcher(TwinJournal journal, TwinReadModel readModel, EntityWriter writer, NgsiNotificationSender sender, Clock clock) {
+    SubscriptionDispatcher(
+            TwinJournal journal,
+            TwinReadModel readModel,
+            EntityWriter writer,
+            NgsiNotificationSender sender,
+            Clock clock) {
         this.journal = journal;
         this.readModel = readModel;
         this.writer = writer;
@@ -68,7 +73,9 @@ final class SubscriptionDispatcher implements AutoCloseable {
         journalListener = journal.subscribe(this::onEvents);
         synchronized (changes) {
             changes.loadEntities();
-            readModel.documents(NgsiSubscription.COLLECTION).forEach((id, text) -> updateSubscriber(id, Optional.of(text)));
+            readModel
+                    .documents(NgsiSubscription.COLLECTION)
+                    .forEach((id, text) -> updateSubscriber(id, Optional.of(text)));
         }
         checkLeadership();
         thread.start();
@@ -89,10 +96,13 @@ final class SubscriptionDispatcher implements AutoCloseable {
         Consumer<EntityChange> sink = !subscribers.isEmpty() && !journal.isWritable() ? change -> {} : this::enqueue;
         synchronized (changes) {
             for (TwinEvent event : events) {
-                if (!subscribers.isEmpty() || event instanceof TwinEvent.EntityUpserted || event instanceof TwinEvent.EntityRemoved) {
+                if (!subscribers.isEmpty()
+                        || event instanceof TwinEvent.EntityUpserted
+                        || event instanceof TwinEvent.EntityRemoved) {
                     changes.accept(event).forEach(sink);
                 }
-                if (event instanceof TwinEvent.DocumentStored document && document.collection().equals(NgsiSubscription.COLLECTION)) {
+                if (event instanceof TwinEvent.DocumentStored document
+                        && document.collection().equals(NgsiSubscription.COLLECTION)) {
                     updateSubscriber(document.key(), document.text());
                 }
             }
@@ -106,13 +116,17 @@ final class SubscriptionDispatcher implements AutoCloseable {
     private void updateSubscriber(String id, Optional<String> text) {
         Map<String, Subscriber> next = new HashMap<>(subscribers);
         SubscriptionOutbox outbox = next.remove(id) instanceof Subscriber old ? old.outbox() : new SubscriptionOutbox();
-        text.ifPresent(json -> next.put(id, new Subscriber(NgsiSubscription.of(NgsiSubscription.Stored.parse(json)), outbox)));
+        text.ifPresent(
+                json -> next.put(id, new Subscriber(NgsiSubscription.of(NgsiSubscription.Stored.parse(json)), outbox)));
         subscribers = Map.copyOf(next);
     }
 
     private void enqueue(EntityChange change) {
         if (!subscribers.isEmpty() && !queue.offer(new QueuedChange(change, subscribers))) {
-            subscribers.values().forEach(subscriber -> subscriber.outbox().recordDropped(1)); // no time to work out which subscribers are affected
+            subscribers
+                    .values()
+                    .forEach(subscriber ->
+                            subscriber.outbox().recordDropped(1)); // no time to work out which subscribers are affected
         }
     }
 
@@ -160,8 +174,8 @@ final class SubscriptionDispatcher implements AutoCloseable {
                         && change.triggers(subscriber.subscription()))
                 .toList();
         if (!matching.isEmpty()) {
-            EntityNotification notification =
-                    new EntityNotification(NgsiEntityView.of(change.entity(), readModel.now(), change.events()), Optional.of(change), now);
+            EntityNotification notification = new EntityNotification(
+                    NgsiEntityView.of(change.entity(), readModel.now(), change.events()), Optional.of(change), now);
             matching.forEach(subscriber -> offer(subscriber, notification));
         }
     }
@@ -196,17 +210,23 @@ final class SubscriptionDispatcher implements AutoCloseable {
     private void persistStats() {
         if (System.nanoTime() - lastPersistNanos < PERSIST_INTERVAL.toNanos()
                 || subscribers.values().stream()
-                        .allMatch(subscriber -> subscriber.outbox().unpersistedStats().isEmpty())) {
+                        .allMatch(subscriber ->
+                                subscriber.outbox().unpersistedStats().isEmpty())) {
             return;
         }
         lastPersistNanos = System.nanoTime();
         Map<SubscriptionOutbox, SubscriptionStats> written = new HashMap<>();
         writer.append(() -> subscribers.entrySet().stream()
-                .filter(subscriber -> readModel.document(NgsiSubscription.COLLECTION, subscriber.getKey()).isPresent())
+                .filter(subscriber -> readModel
+                        .document(NgsiSubscription.COLLECTION, subscriber.getKey())
+                        .isPresent())
                 .<TwinEvent>flatMap(subscriber -> subscriber.getValue().outbox().unpersistedStats().stream()
                         .map(stats -> {
                             written.put(subscriber.getValue().outbox(), stats);
-                            return new TwinEvent.DocumentStored(SubscriptionStats.COLLECTION, subscriber.getKey(), Optional.of(NgsiJson.write(stats.json())));
+                            return new TwinEvent.DocumentStored(
+                                    SubscriptionStats.COLLECTION,
+                                    subscriber.getKey(),
+                                    Optional.of(NgsiJson.write(stats.json())));
                         }))
                 .toList());
         written.forEach(SubscriptionOutbox::markPersisted);

@@ -12,7 +12,8 @@ import java.util.Set;
 /** The destination of notifications (5.2.15, 7.2). Its URI and headers may hold secrets and are never logged. */
 record SubscriptionEndpoint(URI uri, NgsiMediaType accept, Map<String, String> headers, int qos, boolean mqtt5) {
 
-    private static final Map<String, Integer> DEFAULT_PORTS = Map.of("http", 80, "https", 443, "mqtt", 1883, "mqtts", 8883);
+    private static final Map<String, Integer> DEFAULT_PORTS =
+            Map.of("http", 80, "https", 443, "mqtt", 1883, "mqtts", 8883);
     private static final int MAX_PAIRS = 16;
 
     /** Headers that control the framing or routing of a request. */
@@ -36,11 +37,15 @@ record SubscriptionEndpoint(URI uri, NgsiMediaType accept, Map<String, String> h
         String version = settings.getOrDefault("MQTT-Version", "mqtt5.0");
         require(qos.matches("[012]"), "MQTT-QoS must be 0, 1 or 2.");
         require(version.equals("mqtt5.0") || version.equals("mqtt3.1.1"), "MQTT-Version must be mqtt5.0 or mqtt3.1.1.");
-        NgsiMediaType accept = NgsiMediaType.find(NgsiJson.asString(members.getOrDefault("accept", NgsiMediaType.JSON.type), "accept"))
+        NgsiMediaType accept = NgsiMediaType.find(
+                        NgsiJson.asString(members.getOrDefault("accept", NgsiMediaType.JSON.type), "accept"))
                 .orElseThrow(() -> NgsiException.badData("accept must be application/json, ld+json or geo+json."));
-        SubscriptionEndpoint endpoint = new SubscriptionEndpoint(uri, accept, headers, Integer.parseInt(qos), version.equals("mqtt5.0"));
+        SubscriptionEndpoint endpoint =
+                new SubscriptionEndpoint(uri, accept, headers, Integer.parseInt(qos), version.equals("mqtt5.0"));
         if (endpoint.isMqtt()) {
-            require(uri.getPath().matches("/[^$+#\\p{Cc}][^+#\\p{Cc}]*"), "The path must be a topic without wildcards.");
+            require(
+                    uri.getPath().matches("/[^$+#\\p{Cc}][^+#\\p{Cc}]*"),
+                    "The path must be a topic without wildcards.");
         } else {
             require(uri.getUserInfo() == null, "Put credentials in an Authorization header in receiverInfo.");
         }
@@ -49,8 +54,9 @@ record SubscriptionEndpoint(URI uri, NgsiMediaType accept, Map<String, String> h
 
     /** Parses key-value pairs (5.2.22). */
     private static Map<String, String> parsePairs(Map<String, Object> members, String name) {
-        List<?> given =
-                NgsiJson.member(members, name).map(all -> NgsiJson.asList(all, name)).orElse(List.of());
+        List<?> given = NgsiJson.member(members, name)
+                .map(all -> NgsiJson.asList(all, name))
+                .orElse(List.of());
         require(given.size() <= MAX_PAIRS, name + " has at most " + MAX_PAIRS + " pairs.");
         Map<String, String> pairs = new LinkedHashMap<>();
         for (Object item : given) {

@@ -18,7 +18,8 @@ import org.chancery.twin.ngsi.NgsiSubscription.Stored;
  * Creates, updates, reads and deletes subscriptions (5.8.1 to 5.8.5). Every reader sees all subscriptions and their
  * statistics. Only the owner can update one or see more of its endpoint than the host.
  */
-record SubscriptionHandler(EntityWriter writer, SubscriptionDispatcher dispatcher, List<String> allowedHosts, Clock clock) {
+record SubscriptionHandler(
+        EntityWriter writer, SubscriptionDispatcher dispatcher, List<String> allowedHosts, Clock clock) {
 
     private static final int MAX_SUBSCRIPTIONS = 100;
 
@@ -50,7 +51,8 @@ record SubscriptionHandler(EntityWriter writer, SubscriptionDispatcher dispatche
             if (!isOwner(exchange, before)) {
                 throw Kind.FORBIDDEN.exception("Only the owner can change a subscription.");
             }
-            changes.putDocument(NgsiSubscription.COLLECTION, id, applyPatch(before, given, context, exchange), MAX_SUBSCRIPTIONS);
+            changes.putDocument(
+                    NgsiSubscription.COLLECTION, id, applyPatch(before, given, context, exchange), MAX_SUBSCRIPTIONS);
         });
         return NgsiExchange.NO_CONTENT;
     }
@@ -65,8 +67,8 @@ record SubscriptionHandler(EntityWriter writer, SubscriptionDispatcher dispatche
                         ? context
                         : JsonLdContextHandler.resolve(NgsiJson.asString(it, "jsonldContext"), exchange.readModel()))
                 .orElse(before.ofNotifications());
-        Stored after =
-                new Stored(before.owner(), members, given.containsKey("q") ? context : before.ofQ(), notificationContext);
+        Stored after = new Stored(
+                before.owner(), members, given.containsKey("q") ? context : before.ofQ(), notificationContext);
         NgsiSubscription subscription = NgsiSubscription.of(after);
         require(
                 !given.containsKey("expiresAt")
@@ -108,7 +110,10 @@ record SubscriptionHandler(EntityWriter writer, SubscriptionDispatcher dispatche
         exchange.allowParameters(NgsiPage.PARAMETERS);
         JsonLdContext context = exchange.context();
         NgsiMediaType media = exchange.negotiate(NgsiExchange.JSON_TYPES);
-        NgsiPage<String> page = NgsiPage.of(exchange, exchange.readModel().documents(NgsiSubscription.COLLECTION).values(), Optional::of);
+        NgsiPage<String> page = NgsiPage.of(
+                exchange,
+                exchange.readModel().documents(NgsiSubscription.COLLECTION).values(),
+                Optional::of);
         List<?> found = page.items().stream()
                 .map(text -> toJson(Stored.parse(text), exchange, context))
                 .toList();
@@ -148,18 +153,22 @@ record SubscriptionHandler(EntityWriter writer, SubscriptionDispatcher dispatche
 
     /** Maps all type and attribute names in a subscription, except those in {@code q}. */
     private static Map<String, Object> mapNames(Map<String, Object> members, UnaryOperator<String> names) {
-        UnaryOperator<Object> attributes = all ->
-                NgsiJson.asStrings(all, "A list of attributes").stream().map(names).toList();
-        UnaryOperator<Object> types = all -> EntityFilter.Selector.parseAlternatives(NgsiJson.asString(all, "type")).stream()
-                .map(each -> each.stream()
-                        .map(type -> type.equals("*") ? type : names.apply(type))
-                        .toList())
-                .map(each -> each.size() == 1 ? each.getFirst() : "(" + String.join(";", each) + ")")
-                .collect(Collectors.joining(","));
+        UnaryOperator<Object> attributes = all -> NgsiJson.asStrings(all, "A list of attributes").stream()
+                .map(names)
+                .toList();
+        UnaryOperator<Object> types =
+                all -> EntityFilter.Selector.parseAlternatives(NgsiJson.asString(all, "type")).stream()
+                        .map(each -> each.stream()
+                                .map(type -> type.equals("*") ? type : names.apply(type))
+                                .toList())
+                        .map(each -> each.size() == 1 ? each.getFirst() : "(" + String.join(";", each) + ")")
+                        .collect(Collectors.joining(","));
         Map<String, Object> json = mapMember(members, "watchedAttributes", attributes);
         json = mapMember(json, "notification", it -> mapMember(it, "attributes", attributes));
         json = mapMember(
-                json, "geoQ", it -> mapMember(it, "geoproperty", name -> names.apply(NgsiJson.asString(name, "geoproperty"))));
+                json,
+                "geoQ",
+                it -> mapMember(it, "geoproperty", name -> names.apply(NgsiJson.asString(name, "geoproperty"))));
         return mapMember(
                 json,
                 "entities",

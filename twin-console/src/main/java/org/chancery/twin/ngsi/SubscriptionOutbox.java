@@ -25,7 +25,8 @@ final class SubscriptionOutbox {
      * Queues an entity. Throttling keeps only the newest item per entity. When full, the oldest is dropped and counted.
      */
     synchronized void add(EntityNotification notification, NgsiSubscription subscription) {
-        pending.put(subscription.throttling().isPresent() ? notification.entity().id() : new Object(), notification);
+        pending.put(
+                subscription.throttling().isPresent() ? notification.entity().id() : new Object(), notification);
         if (pending.size() > CAPACITY) {
             pending.pollFirstEntry();
             recordDropped(1);
@@ -63,7 +64,9 @@ final class SubscriptionOutbox {
     }
 
     private static boolean hasElapsed(Optional<Duration> duration, Optional<Instant> since, Instant now) {
-        return duration.isEmpty() || since.isEmpty() || !now.isBefore(since.get().plus(duration.get()));
+        return duration.isEmpty()
+                || since.isEmpty()
+                || !now.isBefore(since.get().plus(duration.get()));
     }
 
     synchronized void recordSent(Instant at, Optional<String> failure) {

@@ -16,7 +16,8 @@ record SubscriptionStats(Map<String, Object> json) {
     static final SubscriptionStats EMPTY = new SubscriptionStats(Map.of());
 
     static SubscriptionStats parse(Optional<String> text) {
-        return text.map(json -> new SubscriptionStats(NgsiJson.asObject(NgsiJson.read(json, Object.class), "Subscription statistics")))
+        return text.map(json -> new SubscriptionStats(
+                        NgsiJson.asObject(NgsiJson.read(json, Object.class), "Subscription statistics")))
                 .orElse(EMPTY);
     }
 

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.chancery.twin.EntityAttribute;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.EntityAttribute;
 import org.chancery.twin.NgsiService.Response;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
 
 /** Queries readings over time (4.11, 5.7.3, 5.7.4), excluding rejected ones. One instance per request. */
 final class TemporalQueryHandler {
@@ -35,7 +35,8 @@ final class TemporalQueryHandler {
     private int returnedCount;
 
     /** @param temporalQuery a TemporalQuery (5.2.21) */
-    private TemporalQueryHandler(NgsiExchange exchange, JsonLdContext context, Set<String> attributes, Map<String, Object> temporalQuery) {
+    private TemporalQueryHandler(
+            NgsiExchange exchange, JsonLdContext context, Set<String> attributes, Map<String, Object> temporalQuery) {
         this.exchange = exchange;
         this.context = context;
         this.attributes = attributes;
@@ -48,8 +49,12 @@ final class TemporalQueryHandler {
         String relation = String.valueOf(temporalQuery.getOrDefault("timerel", ""));
         require(relation.matches("|before|after|between"), "timerel must be before, after or between.");
         require(temporalQuery.containsKey("timeAt") != relation.isEmpty(), "timerel and timeAt must be used together.");
-        require(temporalQuery.containsKey("endTimeAt") == relation.equals("between"), "between and endTimeAt must be used together.");
-        from = relation.matches("after|between") ? NgsiJson.asInstant(temporalQuery.get("timeAt"), "timeAt") : Instant.EPOCH;
+        require(
+                temporalQuery.containsKey("endTimeAt") == relation.equals("between"),
+                "between and endTimeAt must be used together.");
+        from = relation.matches("after|between")
+                ? NgsiJson.asInstant(temporalQuery.get("timeAt"), "timeAt")
+                : Instant.EPOCH;
         until = switch (relation) {
             case "before" -> NgsiJson.asInstant(temporalQuery.get("timeAt"), "timeAt");
             case "between" -> NgsiJson.asInstant(temporalQuery.get("endTimeAt"), "endTimeAt");
@@ -64,8 +69,11 @@ final class TemporalQueryHandler {
     static Response retrieve(NgsiExchange exchange) {
         exchange.allowParameters("attrs", TIME_PARAMETERS, FORMAT_PARAMETERS);
         JsonLdContext context = exchange.context();
-        TemporalQueryHandler handler =
-                new TemporalQueryHandler(exchange, context, EntityFilter.toStoredNames(exchange.listParameter("attrs"), context), exchange.parameters(TIME_PARAMETERS));
+        TemporalQueryHandler handler = new TemporalQueryHandler(
+                exchange,
+                context,
+                EntityFilter.toStoredNames(exchange.listParameter("attrs"), context),
+                exchange.parameters(TIME_PARAMETERS));
         CityEntity entity = EntityQueryHandler.requireEntity(exchange, exchange.segment(2));
         if (!handler.attributes.isEmpty() && handler.requestedAttributes(entity).isEmpty()) {
             throw NgsiException.notFound("such attribute that " + entity.id() + " has reported");
@@ -85,13 +93,16 @@ final class TemporalQueryHandler {
         Map<String, Object> query = NgsiJson.asObject(
                 exchange.body(), "a Query", Set.of("@context", "type", "entities", "attrs", "q", "geoQ", "temporalQ"));
         JsonLdContext context = exchange.context(query);
-        Map<String, Object> temporalQuery = NgsiJson.asObject(query.get("temporalQ"), "temporalQ", Set.of(TIME_PARAMETERS.split(" ")));
+        Map<String, Object> temporalQuery =
+                NgsiJson.asObject(query.get("temporalQ"), "temporalQ", Set.of(TIME_PARAMETERS.split(" ")));
         return respond(exchange, context, EntityFilter.of(exchange, query, context), temporalQuery);
     }
 
-    private static Response respond(NgsiExchange exchange, JsonLdContext context, EntityFilter selection, Map<String, Object> temporalQuery) {
+    private static Response respond(
+            NgsiExchange exchange, JsonLdContext context, EntityFilter selection, Map<String, Object> temporalQuery) {
         require(temporalQuery.containsKey("timerel"), "A temporal query requires timerel and timeAt.");
-        TemporalQueryHandler handler = new TemporalQueryHandler(exchange, context, selection.attributes(), temporalQuery);
+        TemporalQueryHandler handler =
+                new TemporalQueryHandler(exchange, context, selection.attributes(), temporalQuery);
         NgsiPage<CityEntity> page = selection.page(
                 exchange,
                 entity -> Optional.of(entity)
@@ -119,12 +130,15 @@ final class TemporalQueryHandler {
     }
 
     private boolean hasReadings(CityEntity entity) {
-        return requestedAttributes(entity).stream().anyMatch(name -> !history(entity, name, 1).isEmpty());
+        return requestedAttributes(entity).stream()
+                .anyMatch(name -> !history(entity, name, 1).isEmpty());
     }
 
     /** Returns the input for {@code q} and geoqueries: the readings in the range, or the current static value. */
     private List<EntityAttribute> instances(CityEntity entity, String name) {
-        return temporalAttributes(entity).contains(name) ? history(entity, name, Integer.MAX_VALUE) : EntityFilter.currentInstances(entity, name);
+        return temporalAttributes(entity).contains(name)
+                ? history(entity, name, Integer.MAX_VALUE)
+                : EntityFilter.currentInstances(entity, name);
     }
 
     /**
@@ -138,7 +152,8 @@ final class TemporalQueryHandler {
                     .toList();
         }
         Map<Instant, SensorReading> latitudes = new HashMap<>();
-        newestReadings(entity, CityVocabulary.LATITUDE, limit).forEach(latitude -> latitudes.put(latitude.at(), latitude));
+        newestReadings(entity, CityVocabulary.LATITUDE, limit)
+                .forEach(latitude -> latitudes.put(latitude.at(), latitude));
         return newestReadings(entity, CityVocabulary.LONGITUDE, limit).stream()
                 .filter(longitude -> latitudes.containsKey(longitude.at()))
                 .flatMap(longitude -> NgsiEntityView.toLocation(longitude, latitudes.get(longitude.at())).stream())
@@ -154,7 +169,8 @@ final class TemporalQueryHandler {
                 ;
                 fetchSize = Math.min(4 * fetchSize, MAX_PER_ATTRIBUTE + 1)) {
             List<SensorReading> all = exchange.readModel().readings(entity.id(), name, from, until, fetchSize);
-            List<SensorReading> visible = all.stream().filter(NgsiEntityView::isVisible).toList();
+            List<SensorReading> visible =
+                    all.stream().filter(NgsiEntityView::isVisible).toList();
             if (visible.size() >= limit || all.size() < fetchSize) {
                 return visible.subList(Math.max(0, visible.size() - limit), visible.size());
             }
@@ -176,7 +192,9 @@ final class TemporalQueryHandler {
             if (!readings.isEmpty()) {
                 List<?> instances = readings.stream().map(this::toInstance).toList();
                 String type = NgsiAttributeCodec.typeOf(readings.getFirst());
-                json.put(context.toClientName(name), simplified ? NgsiJson.of("type", type, "values", instances) : instances);
+                json.put(
+                        context.toClientName(name),
+                        simplified ? NgsiJson.of("type", type, "values", instances) : instances);
             }
         }
         return json;
@@ -190,7 +208,8 @@ final class TemporalQueryHandler {
     }
 
     private static NgsiException tooManyResults() {
-        return NgsiException.Kind.TOO_MANY.exception("A response has at most " + MAX_PER_ATTRIBUTE
-                + " readings of an attribute and " + MAX_PER_RESPONSE + " in total. Shorten the time range, or use lastN.");
+        return NgsiException.Kind.TOO_MANY.exception(
+                "A response has at most " + MAX_PER_ATTRIBUTE + " readings of an attribute and " + MAX_PER_RESPONSE
+                        + " in total. Shorten the time range, or use lastN.");
     }
 }

@@ -8,21 +8,26 @@ import java.util.function.Predicate;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.SideLedgerService;
+import org.chancery.twin.CityState;
+import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.IngestFault;
+import org.chancery.twin.SensorReading;
 import org.chancery.twin.TwinJournal;
 import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.DeviceCommand;
-import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityState;
 import org.chancery.twin.history.TwinHistoryStore.IndexedReading;
-import org.chancery.twin.journal.EventBatch;
 import org.chancery.twin.journal.EncryptedReadingValue;
+import org.chancery.twin.journal.EventBatch;
 
 /**
  * @param includePersonal true for the twin's own components; otherwise all data from and commands to personal devices
  *     are withheld
  */
-record DefaultTwinReadModel(JournalApplier applier, SideLedgerService sideLedgers, HouseholdReadingCipher cipher, boolean includePersonal, Predicate<String> readableCollections)
+record DefaultTwinReadModel(
+        JournalApplier applier,
+        SideLedgerService sideLedgers,
+        HouseholdReadingCipher cipher,
+        boolean includePersonal,
+        Predicate<String> readableCollections)
         implements TwinReadModel {
 
     /** Withholds every device while the node is behind, since an unread entry may mark any of them personal. */
@@ -47,7 +52,8 @@ record DefaultTwinReadModel(JournalApplier applier, SideLedgerService sideLedger
     }
 
     private EventBatch readBatch(long entry) {
-        return EventBatch.decrypt(applier.ledger().leaf(entry), applier.ledger().cipher()).orElseThrow();
+        return EventBatch.decrypt(applier.ledger().leaf(entry), applier.ledger().cipher())
+                .orElseThrow();
     }
 
     @Override
@@ -65,13 +71,16 @@ record DefaultTwinReadModel(JournalApplier applier, SideLedgerService sideLedger
     }
 
     private List<IndexedReading> findReadings(String device, String attribute, Instant from, Instant until, int limit) {
-        List<IndexedReading> all = applier.query(projection -> projection.history.readings(device, attribute, from, until, limit));
+        List<IndexedReading> all =
+                applier.query(projection -> projection.history.readings(device, attribute, from, until, limit));
         return isWithheld(device) ? List.of() : all;
     }
 
     @Override
     public List<IngestFault> faults(String device, Instant from, Instant until, int limit) {
-        return applier.query(projection -> projection.history.faults(device, from, until, limit, includePersonal)).stream()
+        return applier
+                .query(projection -> projection.history.faults(device, from, until, limit, includePersonal))
+                .stream()
                 .filter(fault -> !isWithheld(fault.device()))
                 .filter(fault -> fault.details().values().stream().noneMatch(this::isWithheld))
                 .toList();
@@ -110,11 +119,13 @@ record DefaultTwinReadModel(JournalApplier applier, SideLedgerService sideLedger
         if (indexed.reading().value() instanceof EncryptedReadingValue && decrypted.isEmpty()) {
             throw new EngineException.NotFound("reading", device);
         }
-        return applier.query(
-                projection -> sideLedgers.receipt(TwinJournal.LEDGER, indexed.entry()).map(receipt -> proof(indexed, decrypted, receipt)));
+        return applier.query(projection -> sideLedgers
+                .receipt(TwinJournal.LEDGER, indexed.entry())
+                .map(receipt -> proof(indexed, decrypted, receipt)));
     }
 
-    private Proof proof(IndexedReading indexed, Optional<EncryptedReadingValue.Decrypted> decrypted, Receipt entryReceipt) {
+    private Proof proof(
+            IndexedReading indexed, Optional<EncryptedReadingValue.Decrypted> decrypted, Receipt entryReceipt) {
         EventBatch batch = readBatch(indexed.entry());
         SensorReading reading = indexed.reading();
         String device = reading.device().substring(reading.device().lastIndexOf(':') + 1);
@@ -124,6 +135,8 @@ record DefaultTwinReadModel(JournalApplier applier, SideLedgerService sideLedger
                 entryReceipt.anchorIndex(),
                 "reading-" + name.substring(0, Math.min(name.length(), 80)) + "-"
                         + reading.at().toEpochMilli() + ".receipt",
-                decrypted.map(it -> batch.receipt(reading, it, entryReceipt)).orElseGet(() -> batch.receipt(reading, entryReceipt)));
+                decrypted
+                        .map(it -> batch.receipt(reading, it, entryReceipt))
+                        .orElseGet(() -> batch.receipt(reading, entryReceipt)));
     }
 }

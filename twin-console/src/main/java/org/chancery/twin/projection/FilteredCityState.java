@@ -6,15 +6,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityState;
 import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityState;
 
 /**
  * A state that hides the readings of some devices, and also their commands, since a confirmed command reveals a
  * reading.
  */
-record FilteredCityState(Supplier<CityState> state, Predicate<String> withheld, HouseholdReadingCipher cipher) implements CityState {
+record FilteredCityState(Supplier<CityState> state, Predicate<String> withheld, HouseholdReadingCipher cipher)
+        implements CityState {
 
     @Override
     public Optional<CityEntity> entity(String id) {

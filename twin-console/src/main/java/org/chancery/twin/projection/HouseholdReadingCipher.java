@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.HouseholdKeyProvider;
-import org.chancery.twin.TwinEvent;
 import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.journal.EncryptedReadingValue;
 
 /**
@@ -34,7 +34,8 @@ record HouseholdReadingCipher(HouseholdKeyProvider keys) {
                 devices.add(it.device());
             }
         }
-        Map<String, HouseholdKeyProvider.Key> currentKeys = devices.isEmpty() ? Map.of() : keys.currentKeys(CityServices.TWIN, devices);
+        Map<String, HouseholdKeyProvider.Key> currentKeys =
+                devices.isEmpty() ? Map.of() : keys.currentKeys(CityServices.TWIN, devices);
         return events.stream()
                 .<TwinEvent>map(event -> event instanceof SensorReading it && devices.contains(it.device())
                         ? EncryptedReadingValue.encrypt(it, currentKeys.get(it.device()))
@@ -60,7 +61,8 @@ record HouseholdReadingCipher(HouseholdKeyProvider keys) {
     /** Decrypts a reading; empty if it is not encrypted or its key was erased. */
     Optional<EncryptedReadingValue.Decrypted> tryDecrypt(SensorReading reading) {
         return reading.value() instanceof EncryptedReadingValue value
-                ? keys.findKey(CityServices.TWIN, reading.device(), value.tenancy()).flatMap(key -> value.decrypt(reading, key))
+                ? keys.findKey(CityServices.TWIN, reading.device(), value.tenancy())
+                        .flatMap(key -> value.decrypt(reading, key))
                 : Optional.empty();
     }
 }

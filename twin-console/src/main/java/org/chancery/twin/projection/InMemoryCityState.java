@@ -11,12 +11,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.IngestFault;
+import org.chancery.twin.CityState;
 import org.chancery.twin.DeviceCommand;
+import org.chancery.twin.IngestFault;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityState;
+import org.chancery.twin.TwinEvent;
 
 /**
  * The in-memory city state. Current and past states are both built only through {@link #apply}. One thread writes; any
@@ -48,7 +48,8 @@ final class InMemoryCityState implements CityState {
     void apply(TwinEvent event) {
         switch (event) {
             case SensorReading it when it.quality().verdict() != ReadingQuality.Verdict.REJECT -> applyReading(it);
-            case DeviceCommand it -> commands.put(it.device(), mergeCommand(commands.getOrDefault(it.device(), List.of()), it));
+            case DeviceCommand it ->
+                commands.put(it.device(), mergeCommand(commands.getOrDefault(it.device(), List.of()), it));
             case TwinEvent.EntityUpserted it -> upsert(it.entity());
             case TwinEvent.EntityRemoved it -> {
                 Optional.ofNullable(entities.remove(it.id())).ifPresent(this::removeFromTypeIndex);
@@ -107,7 +108,9 @@ final class InMemoryCityState implements CityState {
 
     /** Returns the events that rebuild the entities. */
     List<TwinEvent> entitySnapshot() {
-        return entities.values().stream().<TwinEvent>map(TwinEvent.EntityUpserted::new).toList();
+        return entities.values().stream()
+                .<TwinEvent>map(TwinEvent.EntityUpserted::new)
+                .toList();
     }
 
     /** Returns the events that rebuild readings and commands. Readings are sorted by id, which compresses best. */

@@ -62,7 +62,11 @@ final class JournalApplier implements AutoCloseable {
     private volatile boolean closed;
 
     /** @param ledgerLookup polled until the ledger exists */
-    JournalApplier(Path directory, int segmentEvents, Supplier<Optional<Ledger>> ledgerLookup, Consumer<List<TwinEvent>> listener) {
+    JournalApplier(
+            Path directory,
+            int segmentEvents,
+            Supplier<Optional<Ledger>> ledgerLookup,
+            Consumer<List<TwinEvent>> listener) {
         this.directory = directory;
         this.segmentEvents = segmentEvents;
         this.ledgerLookup = ledgerLookup;
@@ -133,7 +137,8 @@ final class JournalApplier implements AutoCloseable {
             List<TwinEvent> removals = visible.city.entities().stream()
                     .<TwinEvent>map(entity -> new TwinEvent.EntityRemoved(entity.id()))
                     .toList();
-            reopen(new TwinHistoryStore.CorruptedException(new IllegalStateException("the history has entries that the ledger lacks")));
+            reopen(new TwinHistoryStore.CorruptedException(
+                    new IllegalStateException("the history has entries that the ledger lacks")));
             visible = working;
             listener.accept(removals);
         }
@@ -142,7 +147,8 @@ final class JournalApplier implements AutoCloseable {
 
     private boolean mayStillGrow(Ledger found) {
         if (found.writableTerm().isPresent()) {
-            return found.head().size() >= working.size(); // the ledger is complete, but may have grown since the caller checked
+            return found.head().size()
+                    >= working.size(); // the ledger is complete, but may have grown since the caller checked
         }
         if (!found.status().quorum()) {
             lastNoQuorumNanos = System.nanoTime();
@@ -164,7 +170,8 @@ final class JournalApplier implements AutoCloseable {
         while (!closed
                 && projection.failure().isEmpty()
                 && projection.size() < journal.head().size()) {
-            long to = Math.min(projection.size() + READ_BATCH_SIZE, journal.head().size());
+            long to =
+                    Math.min(projection.size() + READ_BATCH_SIZE, journal.head().size());
             for (Leaf leaf : journal.leaves(projection.size(), to)) {
                 List<TwinEvent> events = projection.apply(leaf, journal);
                 if (projection == visible && !events.isEmpty()) {

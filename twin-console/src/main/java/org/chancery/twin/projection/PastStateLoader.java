@@ -54,7 +54,8 @@ final class PastStateLoader {
         Optional<Long> nearestCached = cache.keySet().stream()
                 .filter(cachedSize -> cachedSize >= start && cachedSize < size)
                 .max(Comparator.naturalOrder());
-        InMemoryCityState city = nearestCached.map(cachedSize -> new InMemoryCityState(cache.get(cachedSize)))
+        InMemoryCityState city = nearestCached
+                .map(cachedSize -> new InMemoryCityState(cache.get(cachedSize)))
                 .or(() -> segment.map(this::restore))
                 .orElseGet(InMemoryCityState::new);
         Instant since = segment.map(Segment::recordedAt).orElse(Instant.MIN);

@@ -3,8 +3,8 @@ package org.chancery.twin.projection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.chancery.twin.TwinEvent;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinEvent;
 
 /** The devices that were ever marked personal. The mark is permanent. Thread-safe. */
 final class PersonalDeviceIndex {

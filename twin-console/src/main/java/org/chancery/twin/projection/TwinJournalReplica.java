@@ -14,10 +14,10 @@ import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.SideLedgerService;
+import org.chancery.twin.TwinConfig;
 import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinJournal;
 import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.TwinConfig;
 import org.chancery.twin.journal.JournalBatchWriter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +55,8 @@ public final class TwinJournalReplica implements TwinJournal, AutoCloseable {
     private LeaderTerm leaderTerm = new LeaderTerm(-1, 0);
     private volatile boolean creationRejected;
 
-    public static TwinJournalReplica start(TwinConfig config, SideLedgerService sideLedgers, HouseholdKeyProvider keys, Runnable createLedger) {
+    public static TwinJournalReplica start(
+            TwinConfig config, SideLedgerService sideLedgers, HouseholdKeyProvider keys, Runnable createLedger) {
         return start(config, sideLedgers, keys, createLedger, Tuning.DEFAULT);
     }
 
@@ -66,7 +67,11 @@ public final class TwinJournalReplica implements TwinJournal, AutoCloseable {
      * @param createLedger creates the side ledger; retried until it exists
      */
     public static TwinJournalReplica start(
-            TwinConfig config, SideLedgerService sideLedgers, HouseholdKeyProvider keys, Runnable createLedger, Tuning tuning) {
+            TwinConfig config,
+            SideLedgerService sideLedgers,
+            HouseholdKeyProvider keys,
+            Runnable createLedger,
+            Tuning tuning) {
         TwinJournalReplica replica = new TwinJournalReplica(config, sideLedgers, keys, createLedger, tuning);
         JournalApplier applier = replica.applier;
         applier.start();
@@ -74,11 +79,17 @@ public final class TwinJournalReplica implements TwinJournal, AutoCloseable {
         return replica;
     }
 
-    private TwinJournalReplica(TwinConfig config, SideLedgerService sideLedgers, HouseholdKeyProvider keys, Runnable createLedger, Tuning tuning) {
+    private TwinJournalReplica(
+            TwinConfig config,
+            SideLedgerService sideLedgers,
+            HouseholdKeyProvider keys,
+            Runnable createLedger,
+            Tuning tuning) {
         this.sideLedgers = sideLedgers;
         this.cipher = new HouseholdReadingCipher(keys);
         this.createLedger = createLedger;
-        applier = new JournalApplier(config.directory(), tuning.segmentEvents(), this::findOrCreateLedger, this::notifyListeners);
+        applier = new JournalApplier(
+                config.directory(), tuning.segmentEvents(), this::findOrCreateLedger, this::notifyListeners);
         writer = new JournalBatchWriter(this::leadership, this::isPersonal, config.clock(), tuning.minWriteInterval());
     }
 
@@ -109,7 +120,8 @@ public final class TwinJournalReplica implements TwinJournal, AutoCloseable {
                     .flatMap(ledger -> ledger.writableTerm()
                             .filter(term -> {
                                 if (term != leaderTerm.term()) {
-                                    leaderTerm = new LeaderTerm(term, ledger.head().size());
+                                    leaderTerm =
+                                            new LeaderTerm(term, ledger.head().size());
                                 }
                                 return applier.publishedSize() >= leaderTerm.startSize();
                             })

@@ -61,7 +61,9 @@ final class TwinProjection {
 
     static TwinProjection rebuild(Path directory, int segmentEvents, TwinHistoryStore.CorruptedException cause) {
         LOG.warn(
-                "Rebuilding the city's history in {} from the ledger; nothing is lost. {}", directory, cause.getMessage());
+                "Rebuilding the city's history in {} from the ledger; nothing is lost. {}",
+                directory,
+                cause.getMessage());
         TwinHistoryStore.delete(directory);
         return new TwinProjection(new TwinHistoryStore(directory), segmentEvents);
     }
@@ -122,7 +124,9 @@ final class TwinProjection {
             history.add(leaf.index(), recordedAt, events);
             events.forEach(city::apply);
         });
-        if (events.stream().anyMatch(event -> event instanceof TwinEvent.EntityUpserted || event instanceof TwinEvent.EntityRemoved)) {
+        if (events.stream()
+                .anyMatch(event ->
+                        event instanceof TwinEvent.EntityUpserted || event instanceof TwinEvent.EntityRemoved)) {
             entitySnapshot = Optional.empty();
         }
         segmentCost += ENTRY_COST + Math.max(events.size(), leaf.privatePart().length / EVENT_BYTES);
@@ -135,7 +139,8 @@ final class TwinProjection {
         if (!EventBatch.isBatch(leaf)) {
             return Optional.empty();
         }
-        Optional<EventBatch> batch = EventBatch.decrypt(leaf, ledger.cipher()).filter(decrypted -> decrypted.matches(leaf));
+        Optional<EventBatch> batch =
+                EventBatch.decrypt(leaf, ledger.cipher()).filter(decrypted -> decrypted.matches(leaf));
         if (batch.isEmpty()) {
             LOG.error(
                     "FALSE BATCH: entry {} of the city's journal, in term {}, contains events that do not match its public part."
@@ -154,7 +159,8 @@ final class TwinProjection {
         if (segmentCost > 0 && failure().isEmpty()) {
             entitySnapshot = entitySnapshot.or(() -> Optional.of(history.saveSnapshot(city.entitySnapshot())));
             long valueSnapshot = history.saveSnapshot(city.valueSnapshot());
-            history.commitSegment(new Segment(size, lastEntryId, recordedAt, entitySnapshot.orElseThrow(), valueSnapshot));
+            history.commitSegment(
+                    new Segment(size, lastEntryId, recordedAt, entitySnapshot.orElseThrow(), valueSnapshot));
             segmentCost = 0;
         }
     }

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.ReadingQuality;
-import org.chancery.twin.SensorReading;
 import org.chancery.twin.CityState;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.ReadingQuality;
+import org.chancery.twin.SensorReading;
 
 /**
  * Assigns a {@link ReadingQuality} to each reading. A value is corroborated if it lies between its
@@ -110,7 +110,10 @@ public final class ReadingQualityAssessor {
         }
         if (neighbours.isEmpty()) { // a suspect device must not become trusted just because its neighbours fall silent
             return own.quality() == ReadingQuality.STUCK
-                            || candidate.device().links(CityVocabulary.NEIGHBOURS).isEmpty()
+                            || candidate
+                                    .device()
+                                    .links(CityVocabulary.NEIGHBOURS)
+                                    .isEmpty()
                     ? ReadingQuality.TRUSTED
                     : own.quality();
         }
@@ -134,7 +137,9 @@ public final class ReadingQualityAssessor {
                 .drift()
                 .filter(tolerance -> own.updateDrift(excess, tolerance.at(nearest)))
                 .isPresent();
-        return drifts ? ReadingQuality.DRIFTING : disagrees ? ReadingQuality.NEIGHBOURS_DISAGREE : ReadingQuality.TRUSTED;
+        return drifts
+                ? ReadingQuality.DRIFTING
+                : disagrees ? ReadingQuality.NEIGHBOURS_DISAGREE : ReadingQuality.TRUSTED;
     }
 
     /** Detects a stuck sensor. An empty road or a switched-off load can correctly report the same value for hours. */
@@ -150,7 +155,8 @@ public final class ReadingQualityAssessor {
             }
             case CityVocabulary.METER -> { // a steady load is not stuck while the energy total keeps rising
                 SeriesQualityState energy = series(device, CityVocabulary.ENERGY);
-                yield series(device, CityVocabulary.POWER).hasBeenActive() && (energy.isFrozen() || Double.isNaN(energy.value()));
+                yield series(device, CityVocabulary.POWER).hasBeenActive()
+                        && (energy.isFrozen() || Double.isNaN(energy.value()));
             }
             default -> true;
         };
@@ -162,10 +168,12 @@ public final class ReadingQualityAssessor {
         long at = candidate.reading().at().toEpochMilli();
         for (String id : ids) {
             CityEntity other = entities.apply(id).orElse(null);
-            SeriesQualityState series = other == null ? null : series(other, candidate.reading().attribute());
+            SeriesQualityState series =
+                    other == null ? null : series(other, candidate.reading().attribute());
             if (series != null
                     && series != candidate.series()
-                    && (!other.isPersonal() || candidate.device().isPersonal()) // the quality leaks information about neighbours
+                    && (!other.isPersonal()
+                            || candidate.device().isPersonal()) // the quality leaks information about neighbours
                     && series.quality() != ReadingQuality.STUCK
                     && series.hasValueNear(at, freshMillis(other))) {
                 comparable.add(series);
@@ -186,14 +194,16 @@ public final class ReadingQualityAssessor {
         if (profile == null) {
             return null;
         }
-        return seriesByDevice.computeIfAbsent(device.id(), id -> new HashMap<>(4)).computeIfAbsent(attribute, name -> {
-            SeriesQualityState series = new SeriesQualityState(profile);
-            SensorReading last = reported.apply(device.id()).get(name);
-            if (last != null) {
-                last.number().ifPresent(number -> series.resume(last, number));
-            }
-            return series;
-        });
+        return seriesByDevice
+                .computeIfAbsent(device.id(), id -> new HashMap<>(4))
+                .computeIfAbsent(attribute, name -> {
+                    SeriesQualityState series = new SeriesQualityState(profile);
+                    SensorReading last = reported.apply(device.id()).get(name);
+                    if (last != null) {
+                        last.number().ifPresent(number -> series.resume(last, number));
+                    }
+                    return series;
+                });
     }
 
     private static SensorReading withQuality(SensorReading reading, ReadingQuality quality) {

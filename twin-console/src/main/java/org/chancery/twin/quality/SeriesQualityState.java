@@ -57,7 +57,8 @@ final class SeriesQualityState {
     }
 
     boolean isFrozen() {
-        return equalCount >= MIN_EQUAL_VALUES && at - equalSince >= profile.frozenAfter().toMillis();
+        return equalCount >= MIN_EQUAL_VALUES
+                && at - equalSince >= profile.frozenAfter().toMillis();
     }
 
     /** Returns whether the value has been non-zero for at least the freeze duration. */

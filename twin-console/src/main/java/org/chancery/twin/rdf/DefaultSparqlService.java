@@ -49,16 +49,19 @@ final class DefaultSparqlService implements SparqlService {
         try {
             SparqlQueryRequest parsed = SparqlQueryRequest.from(request);
             boolean rows = parsed.query().isSelectType() || parsed.query().isAskType();
-            return executeWithPermit(parsed, negotiateFormat(request.accept(), rows ? RESULT_SET_FORMATS : GRAPH_FORMATS));
+            return executeWithPermit(
+                    parsed, negotiateFormat(request.accept(), rows ? RESULT_SET_FORMATS : GRAPH_FORMATS));
         } catch (SparqlRequestException refusal) {
             return refusal.toResponse();
         } catch (SparqlQueryBudget.ExceededException e) {
             return new SparqlRequestException(400, e.getMessage()).toResponse();
         } catch (QueryCancelledException e) {
-            return new SparqlRequestException(503, "The query took more than " + SparqlQueryBudget.TIMEOUT.toSeconds() + " s. Narrow it.")
+            return new SparqlRequestException(
+                            503, "The query took more than " + SparqlQueryBudget.TIMEOUT.toSeconds() + " s. Narrow it.")
                     .toResponse();
         } catch (JenaException | StackOverflowError e) {
-            return new SparqlRequestException(400, Objects.toString(e.getMessage(), "The query is nested too deeply.")).toResponse();
+            return new SparqlRequestException(400, Objects.toString(e.getMessage(), "The query is nested too deeply."))
+                    .toResponse();
         }
     }
 
@@ -73,7 +76,9 @@ final class DefaultSparqlService implements SparqlService {
         }
         try {
             return new Response(
-                    200, format.getHeaderString() + "; charset=utf-8", source.read(dataset -> execute(parsed, dataset, format)));
+                    200,
+                    format.getHeaderString() + "; charset=utf-8",
+                    source.read(dataset -> execute(parsed, dataset, format)));
         } finally {
             permits.release();
         }
@@ -85,7 +90,8 @@ final class DefaultSparqlService implements SparqlService {
                 .map(named -> DynamicDatasets.dynamicDataset(named, dataset, false))
                 .orElse(dataset);
         ByteArrayOutputStream out = new BoundedOutputStream();
-        try (QueryExec execution = SandboxedQueryExecutor.builder(chosen, parsed.query()).build()) {
+        try (QueryExec execution =
+                SandboxedQueryExecutor.builder(chosen, parsed.query()).build()) {
             switch (parsed.query().queryType()) {
                 case SELECT -> ResultsWriter.create().lang(format).write(out, execution.select());
                 case ASK -> ResultsWriter.create().lang(format).build().write(out, execution.ask());
@@ -103,7 +109,8 @@ final class DefaultSparqlService implements SparqlService {
         execution.constructTriples().forEachRemaining(triple -> {
             graph.add(triple);
             if (graph.size() > MAX_TRIPLES) {
-                throw new SparqlRequestException(400, "The result has more than " + MAX_TRIPLES + " triples. Request it in parts.");
+                throw new SparqlRequestException(
+                        400, "The result has more than " + MAX_TRIPLES + " triples. Request it in parts.");
             }
         });
         return graph;
@@ -118,14 +125,16 @@ final class DefaultSparqlService implements SparqlService {
         return supported.stream()
                 .filter(lang -> best != null && lang.getHeaderString().equals(best.getContentTypeStr()))
                 .findFirst()
-                .orElseThrow(() -> new SparqlRequestException(406, "This result is available as " + String.join(", ", types) + "."));
+                .orElseThrow(() -> new SparqlRequestException(
+                        406, "This result is available as " + String.join(", ", types) + "."));
     }
 
     private static final class BoundedOutputStream extends ByteArrayOutputStream {
         @Override
         public void write(byte[] bytes, int from, int length) {
             if (count + length > MAX_RESPONSE_BYTES) {
-                throw new SparqlRequestException(400, "The result is larger than 32 MiB. Request it in parts, with LIMIT and OFFSET.");
+                throw new SparqlRequestException(
+                        400, "The result is larger than 32 MiB. Request it in parts, with LIMIT and OFFSET.");
             }
             super.write(bytes, from, length);
         }

@@ -11,9 +11,9 @@ import org.apache.jena.graph.Triple;
 import org.apache.jena.langtag.LangTags;
 import org.apache.jena.sparql.expr.NodeValue;
 import org.apache.jena.vocabulary.RDF;
-import org.chancery.twin.EntityAttribute;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.EntityAttribute;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Converts an entity to triples, whose only subjects are the entity and its {@link #geometryNode}. */
@@ -23,10 +23,18 @@ final class EntityRdfMapper {
     private static final String GEOMETRY_SUFFIX = ":geometry";
     private static final JsonMapper JSON = new JsonMapper();
 
-    private static final Set<String> SENSORS =
-            Set.of(CityVocabulary.DETECTOR, CityVocabulary.AIR_STATION, CityVocabulary.METER, CityVocabulary.BUS, CityVocabulary.LAMP);
-    private static final Set<String> ACTUATORS =
-            Set.of(CityVocabulary.SIGNAL, CityVocabulary.SIGN, CityVocabulary.BUS_LINE, CityVocabulary.LAMP, CityVocabulary.POST);
+    private static final Set<String> SENSORS = Set.of(
+            CityVocabulary.DETECTOR,
+            CityVocabulary.AIR_STATION,
+            CityVocabulary.METER,
+            CityVocabulary.BUS,
+            CityVocabulary.LAMP);
+    private static final Set<String> ACTUATORS = Set.of(
+            CityVocabulary.SIGNAL,
+            CityVocabulary.SIGN,
+            CityVocabulary.BUS_LINE,
+            CityVocabulary.LAMP,
+            CityVocabulary.POST);
 
     private final List<Triple> triples = new ArrayList<>();
     private final Node subject;
@@ -59,16 +67,19 @@ final class EntityRdfMapper {
     private void addAttribute(String name, EntityAttribute attribute) {
         Node predicate = RdfVocabulary.term(name);
         switch (attribute) {
-            case EntityAttribute.Property(List<?> values, var metadata) -> values.forEach(one -> add(predicate, toLiteral(one)));
+            case EntityAttribute.Property(List<?> values, var metadata) ->
+                values.forEach(one -> add(predicate, toLiteral(one)));
             case EntityAttribute.Property property -> add(predicate, toLiteral(property.value()));
             case EntityAttribute.LanguageProperty localized ->
-                localized.texts()
+                localized
+                        .texts()
                         .forEach((language, text) -> add(
                                 predicate,
                                 LangTags.check(language)
                                         ? NodeFactory.createLiteralLang(text, language)
                                         : toLiteral(text)));
-            case EntityAttribute.Relationship link -> link.objects().forEach(id -> add(predicate, NodeFactory.createURI(id)));
+            case EntityAttribute.Relationship link ->
+                link.objects().forEach(id -> add(predicate, NodeFactory.createURI(id)));
             case EntityAttribute.GeoProperty geo ->
                 addGeometry(name, NodeFactory.createLiteralDT(geo.geometry().toText(), WKT));
         }

@@ -28,12 +28,12 @@ import org.apache.jena.sparql.core.DatasetGraphMapLink;
 import org.apache.jena.sparql.exec.QueryExec;
 import org.apache.jena.sys.JenaSystem;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.KnowledgeGraph;
+import org.chancery.twin.SparqlService;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinJournal;
 import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.SparqlService;
-import org.chancery.twin.CityVocabulary;
 
 /**
  * Combines the {@link ObservationGraph} with a store of entity descriptions, whose readers block neither each other nor
@@ -128,7 +128,8 @@ public final class JenaKnowledgeGraph implements KnowledgeGraph, AutoCloseable {
             try (QueryExec execution = SandboxedQueryExecutor.builder(store, AFFECTED_QUERY)
                     .substitution("it", NodeFactory.createURI(id))
                     .build()) {
-                execution.select()
+                execution
+                        .select()
                         .forEachRemaining(row -> affected.computeIfAbsent(
                                         row.get("type").getURI().substring(CityVocabulary.NAMESPACE.length()),
                                         type -> new ArrayList<>())

@@ -64,8 +64,8 @@ final class MeteringExprTransform extends ExprTransformCopy {
     }
 
     private ExprAggregator meterGroupConcat(ExprAggregator aggregate, String separator) {
-        Expr part =
-                new MeteredExpr(aggregate.getAggregator().getExprList().get(0), separator == null ? 1 : separator.length());
+        Expr part = new MeteredExpr(
+                aggregate.getAggregator().getExprList().get(0), separator == null ? 1 : separator.length());
         return new ExprAggregator(aggregate.getVar(), aggregate.getAggregator().copy(new ExprList(part)));
     }
 
@@ -121,7 +121,8 @@ final class MeteringExprTransform extends ExprTransformCopy {
         @Override
         public NodeValue eval(NodeValue value) {
             if (value.isDecimal() && digits(value.getDecimal()) > MAX_DIGITS) {
-                throw new SparqlQueryBudget.ExceededException("The query produces a number of more than " + MAX_DIGITS + " digits.");
+                throw new SparqlQueryBudget.ExceededException(
+                        "The query produces a number of more than " + MAX_DIGITS + " digits.");
             }
             int length =
                     value.isNumber() || value.isBoolean() ? 1 : value.asString().length();

@@ -14,10 +14,10 @@ import org.apache.jena.util.iterator.ExtendedIterator;
 import org.apache.jena.util.iterator.WrappedIterator;
 import org.apache.jena.vocabulary.RDF;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.ReadingQuality;
-import org.chancery.twin.SensorReading;
 import org.chancery.twin.CityState;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.ReadingQuality;
+import org.chancery.twin.SensorReading;
 
 /**
  * A virtual graph of the newest readings, computed from the in-memory state on each query. It is never stale and has no
@@ -42,7 +42,9 @@ final class ObservationGraph extends GraphBase {
     protected ExtendedIterator<Triple> graphBaseFind(Triple pattern) {
         Iterator<Triple> all = Iter.flatMap(
                 candidateDevices(pattern).iterator(),
-                id -> city.reported(id).values().stream().flatMap(this::toTriples).iterator());
+                id -> city.reported(id).values().stream()
+                        .flatMap(this::toTriples)
+                        .iterator());
         return WrappedIterator.create(all).filterKeep(triple -> matches(pattern, triple));
     }
 
@@ -105,8 +107,8 @@ final class ObservationGraph extends GraphBase {
                         EntityRdfMapper.toLiteral(reading.quality().name())));
         city.entity(reading.device()).stream()
                 .flatMap(entity -> entity.links(CityVocabulary.OBSERVES).stream())
-                .forEach(id -> triples.add(
-                        Triple.create(observation, RdfVocabulary.sosa("hasFeatureOfInterest"), NodeFactory.createURI(id))));
+                .forEach(id -> triples.add(Triple.create(
+                        observation, RdfVocabulary.sosa("hasFeatureOfInterest"), NodeFactory.createURI(id))));
         if (reading.quality() == ReadingQuality.TRUSTED) {
             triples.add(Triple.create(device, property, value));
         }

@@ -44,8 +44,8 @@ final class SandboxedQueryExecutor extends OpExecutor {
 
     static QueryExecBuilder builder(DatasetGraph data, Query query) {
         SparqlQueryBudget budget = new SparqlQueryBudget();
-        RewriteFactory metered =
-                context -> op -> Optimize.stdOptimizationFactory.create(context).rewrite(new MeteringExprTransform(budget).rewrite(op));
+        RewriteFactory metered = context -> op ->
+                Optimize.stdOptimizationFactory.create(context).rewrite(new MeteringExprTransform(budget).rewrite(op));
         return QueryExec.dataset(data)
                 .query(query)
                 .set(ARQ.httpServiceAllowed, false)
@@ -58,7 +58,8 @@ final class SandboxedQueryExecutor extends OpExecutor {
                     }
                 })
                 .set(ARQConstants.registryFunctions, FUNCTIONS)
-                .set(ARQConstants.sysOpExecutorFactory, (OpExecutorFactory) context -> new SandboxedQueryExecutor(context, budget))
+                .set(ARQConstants.sysOpExecutorFactory, (OpExecutorFactory)
+                        context -> new SandboxedQueryExecutor(context, budget))
                 .set(ARQConstants.sysOptimizerFactory, metered)
                 .timeout(SparqlQueryBudget.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -102,8 +103,8 @@ final class SandboxedQueryExecutor extends OpExecutor {
     protected QueryIterator execute(OpExtend extension, QueryIterator input) {
         QueryIterator rows = exec(extension.getSubOp(), input);
         for (Var variable : extension.getVarExprList().getVars()) {
-            rows = countRows(
-                    new QueryIterAssign(rows, variable, extension.getVarExprList().getExpr(variable), execCxt));
+            rows = countRows(new QueryIterAssign(
+                    rows, variable, extension.getVarExprList().getExpr(variable), execCxt));
         }
         return rows;
     }

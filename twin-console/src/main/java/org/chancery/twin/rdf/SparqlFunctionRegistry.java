@@ -85,7 +85,8 @@ final class SparqlFunctionRegistry extends FunctionRegistry {
                 throw new ExprEvalException("the geometry is empty");
             }
             if (geometry.getNumPoints() > MAX_POSITIONS) {
-                throw new SparqlQueryBudget.ExceededException("A geometry has at most " + MAX_POSITIONS + " positions.");
+                throw new SparqlQueryBudget.ExceededException(
+                        "A geometry has at most " + MAX_POSITIONS + " positions.");
             }
             return geometry;
         } catch (ParseException | IllegalArgumentException e) {

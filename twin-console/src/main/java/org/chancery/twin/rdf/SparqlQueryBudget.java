@@ -46,7 +46,8 @@ final class SparqlQueryBudget {
     void chargeRow() {
         checkTimeout();
         if (++rows > MAX_ROWS) {
-            throw new ExceededException("The query processes more than " + MAX_ROWS + " rows. Narrow it, or use LIMIT.");
+            throw new ExceededException(
+                    "The query processes more than " + MAX_ROWS + " rows. Narrow it, or use LIMIT.");
         }
     }
 
@@ -54,13 +55,15 @@ final class SparqlQueryBudget {
         checkTimeout();
         characters += count;
         if (characters > MAX_CHARACTERS) {
-            throw new ExceededException("The query produces strings of more than " + MAX_CHARACTERS + " characters in total. Narrow it.");
+            throw new ExceededException(
+                    "The query produces strings of more than " + MAX_CHARACTERS + " characters in total. Narrow it.");
         }
     }
 
     static void checkStringLength(long length) {
         if (length > MAX_STRING_LENGTH) {
-            throw new ExceededException("The query produces a string of more than " + MAX_STRING_LENGTH + " characters.");
+            throw new ExceededException(
+                    "The query produces a string of more than " + MAX_STRING_LENGTH + " characters.");
         }
     }
 }

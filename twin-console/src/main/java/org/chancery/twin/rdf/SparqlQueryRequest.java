@@ -14,8 +14,8 @@ import org.apache.jena.query.QueryException;
 import org.apache.jena.query.QueryFactory;
 import org.apache.jena.query.Syntax;
 import org.apache.jena.sparql.core.DatasetDescription;
-import org.chancery.twin.SparqlService;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.SparqlService;
 
 /**
  * A parsed query request (SPARQL 1.1 Protocol §2.1).
@@ -45,7 +45,8 @@ record SparqlQueryRequest(Query query, Optional<DatasetDescription> dataset) {
         }
         List<String> texts = parameters.getOrDefault("query", List.of());
         if (texts.size() != 1) {
-            throw new SparqlRequestException(400, "Send exactly one query: as the parameter 'query', or as " + DIRECT + ".");
+            throw new SparqlRequestException(
+                    400, "Send exactly one query: as the parameter 'query', or as " + DIRECT + ".");
         }
         Query query = parseQuery(texts.getFirst());
         DatasetDescription named = DatasetDescription.create(
@@ -81,7 +82,8 @@ record SparqlQueryRequest(Query query, Optional<DatasetDescription> dataset) {
             for (String pair : encoded.split("&")) {
                 String[] parts = pair.split("=", 2);
                 if (parts.length == 2) {
-                    target.computeIfAbsent(URLDecoder.decode(parts[0], StandardCharsets.UTF_8), name -> new ArrayList<>())
+                    target.computeIfAbsent(
+                                    URLDecoder.decode(parts[0], StandardCharsets.UTF_8), name -> new ArrayList<>())
                             .add(URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
                 }
             }

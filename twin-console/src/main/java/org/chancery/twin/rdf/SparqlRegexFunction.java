@@ -58,15 +58,15 @@ final class SparqlRegexFunction extends ExprFunctionN {
         if (!flags.matches("[smixq]*")) {
             throw new ExprEvalException("the flags are s, m, i, x and q");
         }
-        String text = flags.contains("q")
-                ? Pattern.quote(regex)
-                : flags.contains("x") ? regex.replaceAll("\\s", "") : regex;
+        String text =
+                flags.contains("q") ? Pattern.quote(regex) : flags.contains("x") ? regex.replaceAll("\\s", "") : regex;
         String modes = flags.replaceAll("[xq]", "");
         try {
             return BoundedRegex.compile(modes.isEmpty() ? text : "(?" + modes + ")" + text)
                     .orElseThrow(() -> new SparqlQueryBudget.ExceededException(BoundedRegex.TOO_COMPLEX));
         } catch (PatternSyntaxException e) {
-            throw new SparqlQueryBudget.ExceededException("Invalid RE2 regular expression: " + e.getDescription() + ".");
+            throw new SparqlQueryBudget.ExceededException(
+                    "Invalid RE2 regular expression: " + e.getDescription() + ".");
         }
     }
 
@@ -78,7 +78,8 @@ final class SparqlRegexFunction extends ExprFunctionN {
             for (boolean first = true; matcher.find(); first = false) {
                 budget.checkTimeout();
                 if (first || matcher.end() > matcher.start()) {
-                    SparqlQueryBudget.checkStringLength(result.length() + replacement.length() + groups * (matcher.end() - matcher.start()));
+                    SparqlQueryBudget.checkStringLength(
+                            result.length() + replacement.length() + groups * (matcher.end() - matcher.start()));
                     matcher.appendReplacement(result, replacement);
                 }
             }

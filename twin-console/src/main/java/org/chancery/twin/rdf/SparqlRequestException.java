@@ -6,7 +6,6 @@ import org.chancery.twin.SparqlService;
 /** A rejected SPARQL request, with its HTTP status. */
 final class SparqlRequestException extends RuntimeException {
 
-
     private final int status;
 
     SparqlRequestException(int status, String message) {

@@ -46,7 +46,10 @@ final class AddressResolver {
 
     /** Returns the entity located at the site of its address; empty if no site matches. */
     Optional<CityEntity> locate(CityEntity entity) {
-        return address(entity).map(AddressResolver::normalize).flatMap(this::find).map(site -> locateAt(site, entity));
+        return address(entity)
+                .map(AddressResolver::normalize)
+                .flatMap(this::find)
+                .map(site -> locateAt(site, entity));
     }
 
     private Optional<CityEntity> find(String address) {
@@ -59,17 +62,23 @@ final class AddressResolver {
     }
 
     private static Optional<CityEntity> uniqueMatch(List<CityEntity> candidates) {
-        List<CityEntity> buildings = candidates.stream().filter(AddressResolver::isBuilding).toList();
+        List<CityEntity> buildings =
+                candidates.stream().filter(AddressResolver::isBuilding).toList();
         return Optional.of(buildings.isEmpty() ? candidates : buildings)
                 .filter(sites -> sites.size() == 1)
                 .map(List::getFirst);
     }
 
     private static CityEntity locateAt(CityEntity site, CityEntity entity) {
-        CityEntity linked = entity.withRelationship(isBuilding(site) ? CityVocabulary.IN_BUILDING : CityVocabulary.ON_PARCEL, List.of(site.id()));
+        CityEntity linked = entity.withRelationship(
+                isBuilding(site) ? CityVocabulary.IN_BUILDING : CityVocabulary.ON_PARCEL, List.of(site.id()));
         List<String> district = site.links(CityVocabulary.IN_DISTRICT);
-        CityEntity inDistrict = district.isEmpty() ? linked : linked.withRelationship(CityVocabulary.IN_DISTRICT, district);
-        return site.location().map(Geometry::getInteriorPoint).map(inDistrict::withLocation).orElse(inDistrict);
+        CityEntity inDistrict =
+                district.isEmpty() ? linked : linked.withRelationship(CityVocabulary.IN_DISTRICT, district);
+        return site.location()
+                .map(Geometry::getInteriorPoint)
+                .map(inDistrict::withLocation)
+                .orElse(inDistrict);
     }
 
     private static boolean isBuilding(CityEntity site) {

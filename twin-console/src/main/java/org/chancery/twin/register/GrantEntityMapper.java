@@ -60,13 +60,15 @@ record GrantEntityMapper(Grant grant) {
 
     /** Creates a licence without the case number, since access to the city does not imply access to every case. */
     private CityEntity licence(String register, String number) {
-        CityEntity licence = withAddress(CityEntity.of(CityVocabulary.LICENCE, urlEncode(register) + ":" + urlEncode(number)))
+        CityEntity licence = withAddress(
+                        CityEntity.of(CityVocabulary.LICENCE, urlEncode(register) + ":" + urlEncode(number)))
                 .withName(number, number)
                 .withProperty(CityVocabulary.REGISTER, register)
                 .withProperty(CityVocabulary.GRANTED_UNDER, grant.service())
                 .withProperty(CityVocabulary.ISSUED_AT, grant.at().toString());
         return fact(CODE)
-                .map(code -> licence.withRelationship(CityVocabulary.HOLDER, List.of(CityVocabulary.id(CityVocabulary.COMPANY, urlEncode(code)))))
+                .map(code -> licence.withRelationship(
+                        CityVocabulary.HOLDER, List.of(CityVocabulary.id(CityVocabulary.COMPANY, urlEncode(code)))))
                 .orElse(licence);
     }
 

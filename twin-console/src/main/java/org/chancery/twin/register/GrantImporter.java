@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.CityCaseService.Grant;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityState;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinJournal;
 import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.CityState;
-import org.chancery.twin.CityVocabulary;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +55,8 @@ public final class GrantImporter implements AutoCloseable {
 
     public static GrantImporter start(Source source, TwinJournal journal, TwinReadModel readModel) {
         GrantImporter importer = new GrantImporter(source, journal, readModel);
-        importer.scheduler.scheduleWithFixedDelay(importer::importGrants, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        importer.scheduler.scheduleWithFixedDelay(
+                importer::importGrants, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         return importer;
     }
 
@@ -64,7 +65,8 @@ public final class GrantImporter implements AutoCloseable {
             if (journal.isWritable()) {
                 refreshLocations();
             }
-            Instant from = readModel.document(COLLECTION, WATERMARK_KEY)
+            Instant from = readModel
+                    .document(COLLECTION, WATERMARK_KEY)
                     .map(watermark -> Instant.parse(watermark).minus(OVERLAP))
                     .orElse(Instant.EPOCH);
             for (int limit = PAGE_SIZE; journal.isWritable(); ) {
@@ -73,7 +75,9 @@ public final class GrantImporter implements AutoCloseable {
                 if (page.size() < limit) {
                     return;
                 }
-                limit = page.getLast().at().equals(from) ? limit * 2 : PAGE_SIZE; // the whole page has the same timestamp
+                limit = page.getLast().at().equals(from)
+                        ? limit * 2
+                        : PAGE_SIZE; // the whole page has the same timestamp
                 from = page.getLast().at();
             }
         } catch (RuntimeException e) {
@@ -113,7 +117,10 @@ public final class GrantImporter implements AutoCloseable {
                 .map(entity -> resolver.locate(entity).orElse(entity))
                 .map(TwinEvent.EntityUpserted::new)
                 .collect(Collectors.toCollection(ArrayList::new));
-        Instant watermark = readModel.document(COLLECTION, WATERMARK_KEY).map(Instant::parse).orElse(Instant.EPOCH);
+        Instant watermark = readModel
+                .document(COLLECTION, WATERMARK_KEY)
+                .map(Instant::parse)
+                .orElse(Instant.EPOCH);
         if (!grants.isEmpty() && grants.getLast().at().isAfter(watermark)) {
             events.add(new TwinEvent.DocumentStored(
                     COLLECTION, WATERMARK_KEY, Optional.of(grants.getLast().at().toString())));

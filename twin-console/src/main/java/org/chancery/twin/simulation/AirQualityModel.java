@@ -65,20 +65,31 @@ final class AirQualityModel {
         }
         lastStep = now;
         Map<CityDistrict, Double> targets = new EnumMap<>(CityDistrict.class);
-        posts.forEach(
-                (post, district) -> targets.merge(district, REDUCTION_PER_TIER * REGIMES.indexOf(regimes.get(post)), Double::sum));
+        posts.forEach((post, district) ->
+                targets.merge(district, REDUCTION_PER_TIER * REGIMES.indexOf(regimes.get(post)), Double::sum));
         targets.forEach((district, reduction) -> reductions.put(
-                district, reduction + (reductions.getOrDefault(district, 0.0) - reduction) * Math.exp(-seconds / SETTLING_SECONDS)));
+                district,
+                reduction
+                        + (reductions.getOrDefault(district, 0.0) - reduction)
+                                * Math.exp(-seconds / SETTLING_SECONDS)));
     }
 
     Map<String, Object> readStation(CityEntity station, ZonedDateTime now, OptionalInt smog) {
         CityDistrict district = CityDistrict.of(station);
         long stationSeed = seed + station.id().hashCode();
         long second = now.toEpochSecond();
-        double pm25 = (smog.isPresent() ? interpolate(smog.getAsInt(), AQI_BREAKPOINTS, PM25_BREAKPOINTS) : backgroundPm25(now) * district.pollutionFactor)
+        double pm25 = (smog.isPresent()
+                        ? interpolate(smog.getAsInt(), AQI_BREAKPOINTS, PM25_BREAKPOINTS)
+                        : backgroundPm25(now) * district.pollutionFactor)
                 * (1 - reductions.get(district))
-                * (1 + 0.03 * SensorNoise.drift(stationSeed, second, 1200) + 0.01 * SensorNoise.noise(stationSeed, second));
-        return Map.of(CityVocabulary.PM25, SensorNoise.round(pm25, 1), CityVocabulary.AQI, Math.ceil(interpolate(pm25, PM25_BREAKPOINTS, AQI_BREAKPOINTS)));
+                * (1
+                        + 0.03 * SensorNoise.drift(stationSeed, second, 1200)
+                        + 0.01 * SensorNoise.noise(stationSeed, second));
+        return Map.of(
+                CityVocabulary.PM25,
+                SensorNoise.round(pm25, 1),
+                CityVocabulary.AQI,
+                Math.ceil(interpolate(pm25, PM25_BREAKPOINTS, AQI_BREAKPOINTS)));
     }
 
     /**
@@ -89,11 +100,13 @@ final class AirQualityModel {
         double hours = Duration.between(createdAt, now).toSeconds() / 3600.0 - FIRST_EPISODE_HOURS;
         double episodeHour = hours < 0 ? 0 : hours % EPISODES_APART_HOURS;
         double peak = 260 + 40 * SensorNoise.noise(seed, (long) (hours / EPISODES_APART_HOURS));
-        double episode = interpolate(episodeHour, new double[] {0, 5, 40, 60, EPISODE_HOURS - 10, EPISODE_HOURS}, new double[] {
-            0, 140, 160, peak, 150, 0
-        });
+        double episode =
+                interpolate(episodeHour, new double[] {0, 5, 40, 60, EPISODE_HOURS - 10, EPISODE_HOURS}, new double[] {
+                    0, 140, 160, peak, 150, 0
+                });
         double commuters = 1 + 0.06 * Math.cos((CityGenerator.hourOfDay(now) - 8) * Math.PI / 6);
-        return (BASELINE_PM25 * (1 + 0.4 * SensorNoise.drift(seed, now.toEpochSecond(), 9 * 3600)) + episode) * commuters;
+        return (BASELINE_PM25 * (1 + 0.4 * SensorNoise.drift(seed, now.toEpochSecond(), 9 * 3600)) + episode)
+                * commuters;
     }
 
     /** Interpolates linearly between the points; constant beyond the last one. */

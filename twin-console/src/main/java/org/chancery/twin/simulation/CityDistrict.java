@@ -31,7 +31,15 @@ enum CityDistrict {
     private final RoadJunction southWest;
     private final RoadJunction northEast;
 
-    CityDistrict(BilingualName displayName, int west, int south, int east, int north, double heightFactor, String uses, double pollutionFactor) {
+    CityDistrict(
+            BilingualName displayName,
+            int west,
+            int south,
+            int east,
+            int north,
+            double heightFactor,
+            String uses,
+            double pollutionFactor) {
         this.displayName = displayName;
         this.southWest = new RoadJunction(west, south);
         this.northEast = new RoadJunction(east, north);
@@ -80,7 +88,10 @@ enum CityDistrict {
         for (int row = southWest.row(); row < northEast.row(); row++) {
             for (int column = southWest.column(); column < northEast.column(); column++) {
                 blocks.add(new LandPlot(
-                        position(column, row), position(column + 1, row), position(column + 1, row + 1), position(column, row + 1)));
+                        position(column, row),
+                        position(column + 1, row),
+                        position(column + 1, row + 1),
+                        position(column, row + 1)));
             }
         }
         return blocks;

@@ -45,7 +45,10 @@ public final class CityGenerator {
         }
         int remaining = Math.max(
                 MIN_LAMPS_AND_METERS,
-                sensors - (int) generator.entities.stream().filter(CityGenerator::isDevice).count());
+                sensors
+                        - (int) generator.entities.stream()
+                                .filter(CityGenerator::isDevice)
+                                .count());
         int before = generator.entities.size();
         generator.addLamps(Math.min(MAX_LAMPS, remaining / 2));
         generator.addMeters(parcels.buildings, remaining - (generator.entities.size() - before), seed);
@@ -79,7 +82,9 @@ public final class CityGenerator {
                     name.toEntity(CityVocabulary.AIR_STATION, district.key() + "-" + (i + 1))
                             .withRelationship(
                                     CityVocabulary.NEIGHBOURS,
-                                    ids.stream().filter(id -> !id.equals(stationId)).toList()),
+                                    ids.stream()
+                                            .filter(id -> !id.equals(stationId))
+                                            .toList()),
                     block.at(0.5, 0.035));
         }
     }
@@ -99,7 +104,8 @@ public final class CityGenerator {
 
     /** Adds lamps evenly along the kerbs. Some get their own meter. */
     private void addLamps(int count) {
-        double spacing = RoadSegment.ALL.stream().mapToDouble(RoadSegment::lengthMetres).sum() / count;
+        double spacing =
+                RoadSegment.ALL.stream().mapToDouble(RoadSegment::lengthMetres).sum() / count;
         Map<BilingualName, Integer> numbers = new HashMap<>();
         double next = spacing / 2;
         int created = 0;
@@ -111,7 +117,8 @@ public final class CityGenerator {
                 CityEntity lamp = name.toEntity(CityVocabulary.LAMP, String.valueOf(10_001 + created));
                 addDevice(lamp, position);
                 if (created++ % LAMPS_PER_METER == 0) {
-                    CityEntity meter = name.append("电表", ", meter").toEntity(CityVocabulary.METER, "L" + (10_000 + created));
+                    CityEntity meter =
+                            name.append("电表", ", meter").toEntity(CityVocabulary.METER, "L" + (10_000 + created));
                     addDevice(meter.withRelationship(CityVocabulary.OBSERVES, List.of(lamp.id())), position);
                 }
             }
@@ -129,9 +136,11 @@ public final class CityGenerator {
                     .append(number + "号电表", ", meter " + number)
                     .toEntity(CityVocabulary.METER, String.valueOf(100_001 + i))
                     .withRelationship(CityVocabulary.OBSERVES, List.of(building.id()));
-            LocalPoint position =
-                    new LocalPoint(building.position().x() + number - 1, building.position().y());
-            addDevice(building.use() == LandUse.DWELLING ? meter.withProperty(CityVocabulary.PERSONAL, true) : meter, position);
+            LocalPoint position = new LocalPoint(
+                    building.position().x() + number - 1, building.position().y());
+            addDevice(
+                    building.use() == LandUse.DWELLING ? meter.withProperty(CityVocabulary.PERSONAL, true) : meter,
+                    position);
         }
     }
 

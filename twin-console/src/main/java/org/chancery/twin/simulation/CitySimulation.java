@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TrafficForecastService;
+import org.chancery.twin.DeviceUplink.Report;
 import org.chancery.twin.FaultInjection;
 import org.chancery.twin.SimulatedCity.Setup;
 import org.chancery.twin.SimulatedCity.Trip;
+import org.chancery.twin.TrafficForecastService;
 import org.chancery.twin.TwinConfig;
-import org.chancery.twin.DeviceUplink.Report;
 
 /**
  * One simulated city. Its {@link DeviceSimulator} starts with the first step, and restarts with the next if SUMO fails.
@@ -73,7 +73,9 @@ public final class CitySimulation implements AutoCloseable {
         try {
             TrafficModel traffic = sumo.isEmpty()
                     ? new RecordedTraffic()
-                    : SumoTraffic.start(SumoNetwork.build(sumo.get(), directory), TrafficDemand.of(setup.seed(), setup.congested()));
+                    : SumoTraffic.start(
+                            SumoNetwork.build(sumo.get(), directory),
+                            TrafficDemand.of(setup.seed(), setup.congested()));
             devices = new DeviceSimulator(setup.seed(), entities, traffic, faults, initial.createdAt());
             devices.resume(initial);
         } catch (IOException e) {

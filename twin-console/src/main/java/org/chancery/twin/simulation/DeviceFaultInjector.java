@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.chancery.twin.FaultInjection;
 import org.chancery.twin.DeviceUplink.Report;
+import org.chancery.twin.FaultInjection;
 
 /** Holds the active injected faults. Any thread may add or remove them, but only one at a time may apply them. */
 final class DeviceFaultInjector {

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.FaultInjection;
-import org.chancery.twin.SensorReading;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceUplink.Report;
+import org.chancery.twin.FaultInjection;
+import org.chancery.twin.SensorReading;
 
 /** Simulates the city's devices: their reporting schedule, measurements and response to commands. Not thread-safe. */
 final class DeviceSimulator {
@@ -36,7 +36,8 @@ final class DeviceSimulator {
     /** The index of the last period in which each device reported. */
     private final Map<String, Long> lastReportedPeriod = new HashMap<>();
 
-    DeviceSimulator(long seed, List<CityEntity> entities, TrafficModel traffic, DeviceFaultInjector faults, Instant createdAt) {
+    DeviceSimulator(
+            long seed, List<CityEntity> entities, TrafficModel traffic, DeviceFaultInjector faults, Instant createdAt) {
         this.traffic = traffic;
         this.faults = faults;
         entities.stream().filter(CityGenerator::isDevice).forEach(it -> devices.put(it.id(), it));
@@ -64,8 +65,7 @@ final class DeviceSimulator {
         for (CityEntity device : devices.values()) {
             Long period = Math.floorDiv(now.toEpochSecond() + phase(device), (long) CityGenerator.period(device));
             if (!period.equals(lastReportedPeriod.put(device.id(), period))) {
-                faults
-                        .apply(new Report(device.id(), now.toInstant(), measure(device, now)))
+                faults.apply(new Report(device.id(), now.toInstant(), measure(device, now)))
                         .ifPresent(reports::add);
             }
         }
@@ -97,7 +97,9 @@ final class DeviceSimulator {
             return Optional.of("unsupported");
         }
         lastReportedPeriod.remove(id);
-        return faults.isActive(new FaultInjection.Rejecting(id)) ? Optional.of("refused") : set(device, attribute, value);
+        return faults.isActive(new FaultInjection.Rejecting(id))
+                ? Optional.of("refused")
+                : set(device, attribute, value);
     }
 
     private Optional<String> set(CityEntity device, String attribute, String value) {
@@ -105,11 +107,15 @@ final class DeviceSimulator {
         if (TrafficControls.has(id) && TrafficControls.accepts(id, attribute, value)) {
             return traffic.set(id, value);
         }
-        if (device.type().equals(CityVocabulary.POST) && attribute.equals(CityVocabulary.REGIME) && AirQualityModel.REGIMES.contains(value)) {
+        if (device.type().equals(CityVocabulary.POST)
+                && attribute.equals(CityVocabulary.REGIME)
+                && AirQualityModel.REGIMES.contains(value)) {
             air.setRegime(id, value);
             return Optional.empty();
         }
-        if (device.type().equals(CityVocabulary.LAMP) && attribute.equals(CityVocabulary.SWITCH) && ElectricityModel.SWITCHES.contains(value)) {
+        if (device.type().equals(CityVocabulary.LAMP)
+                && attribute.equals(CityVocabulary.SWITCH)
+                && ElectricityModel.SWITCHES.contains(value)) {
             power.setSwitch(id, value);
             return Optional.empty();
         }

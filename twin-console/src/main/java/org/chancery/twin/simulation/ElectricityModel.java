@@ -31,7 +31,8 @@ final class ElectricityModel {
     ElectricityModel(long seed, List<CityEntity> entities, Predicate<String> failed) {
         this.seed = seed;
         this.failed = failed;
-        entities.forEach(it -> it.value(CityVocabulary.USE).ifPresent(use -> uses.put(it.id(), LandUse.fromTerm((String) use))));
+        entities.forEach(it ->
+                it.value(CityVocabulary.USE).ifPresent(use -> uses.put(it.id(), LandUse.fromTerm((String) use))));
     }
 
     void setSwitch(String lamp, String position) {
@@ -44,18 +45,24 @@ final class ElectricityModel {
     }
 
     Map<String, Object> readLamp(String id, ZonedDateTime now) {
-        return Map.of(CityVocabulary.SWITCH, switchPosition(id), CityVocabulary.POWER, SensorNoise.round(lampPower(id, now), 3));
+        return Map.of(
+                CityVocabulary.SWITCH,
+                switchPosition(id),
+                CityVocabulary.POWER,
+                SensorNoise.round(lampPower(id, now), 3));
     }
 
     Map<String, Object> readMeter(CityEntity meter, ZonedDateTime now) {
         String observed = meter.links(CityVocabulary.OBSERVES).getFirst();
         long meterSeed = seed + meter.id().hashCode();
         double kw = uses.containsKey(observed) ? load(uses.get(observed), meterSeed, now) : lampPower(observed, now);
-        MeterTotal before = totals.getOrDefault(meter.id(), new MeterTotal(now.toInstant(), 6000 + 5000 * SensorNoise.noise(meterSeed, 0)));
+        MeterTotal before = totals.getOrDefault(
+                meter.id(), new MeterTotal(now.toInstant(), 6000 + 5000 * SensorNoise.noise(meterSeed, 0)));
         double hours = Math.max(0, Duration.between(before.at, now).toMillis()) / 3_600_000.0;
         MeterTotal total = new MeterTotal(now.toInstant(), before.kwh + kw * hours);
         totals.put(meter.id(), total);
-        return Map.of(CityVocabulary.POWER, SensorNoise.round(kw, 3), CityVocabulary.ENERGY, SensorNoise.round(total.kwh, 3));
+        return Map.of(
+                CityVocabulary.POWER, SensorNoise.round(kw, 3), CityVocabulary.ENERGY, SensorNoise.round(total.kwh, 3));
     }
 
     private String switchPosition(String lamp) {
@@ -81,7 +88,9 @@ final class ElectricityModel {
             case SITE -> 2 + 30 * bellCurve(hour, 12, 3.5);
             case PUBLIC, PARK -> 3 + 20 * bellCurve(hour, 12, 3);
         };
-        return baseLoad * (1 + 0.5 * SensorNoise.noise(meterSeed, 1)) * (1 + 0.15 * SensorNoise.drift(meterSeed, now.toEpochSecond(), 600));
+        return baseLoad
+                * (1 + 0.5 * SensorNoise.noise(meterSeed, 1))
+                * (1 + 0.15 * SensorNoise.drift(meterSeed, now.toEpochSecond(), 600));
     }
 
     /** Returns 1 at the peak hour, falling off on both sides and wrapping around midnight. */

@@ -20,7 +20,9 @@ final class HouseNumbers {
             .map(road -> new Frontage(
                     StreetGenerator.streetName(road),
                     road.isEastWest(),
-                    new LineSegment(toCoordinate(road.from().position()), toCoordinate(road.to().position()))))
+                    new LineSegment(
+                            toCoordinate(road.from().position()),
+                            toCoordinate(road.to().position()))))
             .toList();
 
     private HouseNumbers() {}
@@ -38,7 +40,8 @@ final class HouseNumbers {
     private static Door findDoor(ParcelGenerator.Building building) {
         Coordinate at = toCoordinate(building.position());
         Frontage nearest = Collections.min(
-                FRONTAGES, Comparator.comparingDouble(frontage -> frontage.line().distance(at)));
+                FRONTAGES,
+                Comparator.comparingDouble(frontage -> frontage.line().distance(at)));
         return new Door(building.id(), nearest.street().zh(), nearest.eastWest() ? at.x : at.y);
     }
 

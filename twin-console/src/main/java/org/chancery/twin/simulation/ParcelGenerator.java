@@ -22,12 +22,13 @@ final class ParcelGenerator {
                     + " 月Moon 星Star 帆Sail 禾Grain 杉Fir");
 
     private static final BilingualName BUSINESS_LICENCE = new BilingualName("营业执照", "business licence");
-    private static final BusinessType FACTORY =
-            new BusinessType("manufacturing", new BilingualName("制造", "Manufacturing"), new BilingualName("排污许可证", "discharge permit"));
-    private static final BusinessType BUILDER =
-            new BusinessType("construction", new BilingualName("建设", "Construction"), new BilingualName("施工许可证", "building permit"));
+    private static final BusinessType FACTORY = new BusinessType(
+            "manufacturing", new BilingualName("制造", "Manufacturing"), new BilingualName("排污许可证", "discharge permit"));
+    private static final BusinessType BUILDER = new BusinessType(
+            "construction", new BilingualName("建设", "Construction"), new BilingualName("施工许可证", "building permit"));
     private static final List<BusinessType> SHOPS = List.of(
-            new BusinessType("catering", new BilingualName("餐饮", "Catering"), new BilingualName("食品经营许可证", "food licence")),
+            new BusinessType(
+                    "catering", new BilingualName("餐饮", "Catering"), new BilingualName("食品经营许可证", "food licence")),
             new BusinessType("retail", new BilingualName("商贸", "Trading"), BUSINESS_LICENCE),
             new BusinessType("services", new BilingualName("咨询", "Consulting"), BUSINESS_LICENCE));
 
@@ -44,14 +45,16 @@ final class ParcelGenerator {
         for (CityDistrict district : CityDistrict.values()) {
             entities.add(district.toEntity());
             // Every district gets a school, a building site and a factory, so smog measures always have targets.
-            List<LandUse> requiredUses = new ArrayList<>(List.of(LandUse.PUBLIC, LandUse.SITE, LandUse.INDUSTRY, LandUse.PARK));
+            List<LandUse> requiredUses =
+                    new ArrayList<>(List.of(LandUse.PUBLIC, LandUse.SITE, LandUse.INDUSTRY, LandUse.PARK));
             for (LandPlot block : district.blocks()) {
                 subdivide(block.inset(17), district, requiredUses);
             }
         }
         Map<String, String> addresses = HouseNumbers.of(buildings);
-        entities.replaceAll(
-                it -> addresses.containsKey(it.id()) ? it.withProperty(CityVocabulary.STREET_ADDRESS, addresses.get(it.id())) : it);
+        entities.replaceAll(it -> addresses.containsKey(it.id())
+                ? it.withProperty(CityVocabulary.STREET_ADDRESS, addresses.get(it.id()))
+                : it);
     }
 
     private static List<BilingualName> parseNames(String pairs) {
@@ -89,8 +92,9 @@ final class ParcelGenerator {
         BilingualName stem = first.append(second.zh(), " " + second.en());
         BilingualName name = stem.append(use.suffix.zh(), use.suffix.en());
         String key = String.valueOf(1001 + parcelCount++);
-        CityEntity parcel =
-                district.assign(name.toEntity(CityVocabulary.PARCEL, key).withLocation(plot.polygon()).withProperty(CityVocabulary.USE, use.term()));
+        CityEntity parcel = district.assign(name.toEntity(CityVocabulary.PARCEL, key)
+                .withLocation(plot.polygon())
+                .withProperty(CityVocabulary.USE, use.term()));
         entities.add(parcel);
         if (use == LandUse.PARK) {
             return;
@@ -99,7 +103,8 @@ final class ParcelGenerator {
         addBuildings(plot.inset(3), parcel.id(), key, name, district, use);
         Building premises = buildings.get(random.nextInt(before, buildings.size()));
         switch (use) {
-            case PUBLIC -> entities.add(placeIn(stem.append("学校", " School").toEntity(CityVocabulary.SCHOOL, key), premises));
+            case PUBLIC ->
+                entities.add(placeIn(stem.append("学校", " School").toEntity(CityVocabulary.SCHOOL, key), premises));
             case INDUSTRY -> addCompany(key, stem, FACTORY, premises);
             case SITE -> addCompany(key, stem, BUILDER, premises);
             case COMMERCE -> addCompany(key, stem, SHOPS.get(random.nextInt(SHOPS.size())), premises);
@@ -107,7 +112,8 @@ final class ParcelGenerator {
         }
     }
 
-    private void addBuildings(LandPlot plot, String parcel, String key, BilingualName estate, CityDistrict district, LandUse use) {
+    private void addBuildings(
+            LandPlot plot, String parcel, String key, BilingualName estate, CityDistrict district, LandUse use) {
         int columns = (int) Math.max(2, Math.round(plot.width() / use.lotSize(district)));
         int rows = (int) Math.max(2, Math.round(plot.depth() / use.lotSize(district)));
         double heightFactor = district.heightFactor * random.nextDouble(0.3, 1);
@@ -118,13 +124,16 @@ final class ParcelGenerator {
             }
             double side = (1 - use.widthShare * random.nextDouble(0.8, 1.05)) / 2;
             double front = (1 - use.depthShare * random.nextDouble(0.85, 1.15) - 0.2 * (1 - district.heightFactor)) / 2;
-            LandPlot footprint = plot.cell(i % columns, columns, i / columns, rows).subPlot(side, front, 1 - side, 1 - front);
-            double share = heightFactor * (use == LandUse.COMMERCE ? random.nextDouble(0.15, 1) : random.nextDouble(0.8, 1));
+            LandPlot footprint =
+                    plot.cell(i % columns, columns, i / columns, rows).subPlot(side, front, 1 - side, 1 - front);
+            double share =
+                    heightFactor * (use == LandUse.COMMERCE ? random.nextDouble(0.15, 1) : random.nextDouble(0.8, 1));
             BilingualName name = estate.append(++number + "栋", " " + number);
             CityEntity building = district.assign(name.toEntity(CityVocabulary.BUILDING, key + "-" + number))
                     .withLocation(footprint.polygon())
                     .withProperty(CityVocabulary.USE, use.term())
-                    .withProperty(CityVocabulary.HEIGHT, (int) (use.minHeight + (use.maxHeight - use.minHeight) * share))
+                    .withProperty(
+                            CityVocabulary.HEIGHT, (int) (use.minHeight + (use.maxHeight - use.minHeight) * share))
                     .withRelationship(CityVocabulary.ON_PARCEL, List.of(parcel));
             entities.add(building);
             buildings.add(new Building(building.id(), name, district, use, footprint.centre()));
@@ -132,17 +141,21 @@ final class ParcelGenerator {
     }
 
     private void addCompany(String key, BilingualName stem, BusinessType business, Building premises) {
-        BilingualName name = stem.append(business.companySuffix.zh() + "有限公司", " " + business.companySuffix.en() + " Ltd");
-        CityEntity company = placeIn(name.toEntity(CityVocabulary.COMPANY, key), premises).withProperty(CityVocabulary.SECTOR, business.sector);
+        BilingualName name =
+                stem.append(business.companySuffix.zh() + "有限公司", " " + business.companySuffix.en() + " Ltd");
+        CityEntity company = placeIn(name.toEntity(CityVocabulary.COMPANY, key), premises)
+                .withProperty(CityVocabulary.SECTOR, business.sector);
         entities.add(company);
         entities.add(premises.district
-                .assign(
-                        name.append(business.licence.zh(), ", " + business.licence.en()).toEntity(CityVocabulary.LICENCE, key))
+                .assign(name.append(business.licence.zh(), ", " + business.licence.en())
+                        .toEntity(CityVocabulary.LICENCE, key))
                 .withLocation(premises.position.toPoint())
                 .withRelationship(CityVocabulary.HOLDER, List.of(company.id())));
     }
 
     private static CityEntity placeIn(CityEntity entity, Building premises) {
-        return premises.district.assign(entity.withLocation(premises.position.toPoint())).withRelationship(CityVocabulary.IN_BUILDING, List.of(premises.id));
+        return premises.district
+                .assign(entity.withLocation(premises.position.toPoint()))
+                .withRelationship(CityVocabulary.IN_BUILDING, List.of(premises.id));
     }
 }

@@ -61,10 +61,12 @@ public final class RecordedTraffic implements TrafficModel {
      * change.
      */
     public static void main(String[] arguments) throws IOException {
-        SumoLauncher sumo = SumoLauncher.find().orElseThrow(() -> new IOException("SUMO is not installed; nothing was written"));
+        SumoLauncher sumo =
+                SumoLauncher.find().orElseThrow(() -> new IOException("SUMO is not installed; nothing was written"));
         SumoNetwork network = SumoNetwork.build(sumo, Files.createTempDirectory("chancery-recording"));
-        List<CityEntity> devices =
-                StreetGenerator.entities().stream().filter(CityGenerator::isDevice).toList();
+        List<CityEntity> devices = StreetGenerator.entities().stream()
+                .filter(CityGenerator::isDevice)
+                .toList();
         Map<String, StringBuilder> tracks = new TreeMap<>();
         Map<String, Map<String, Object>> last = new HashMap<>();
         try (TrafficModel traffic = SumoTraffic.start(network, TrafficDemand.of(1, true))) {

@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.TrafficForecastService;
-import org.chancery.twin.IngestService;
-import org.chancery.twin.TwinJournal;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.CityState;
 import org.chancery.twin.DeviceUplink;
 import org.chancery.twin.DeviceUplink.Report;
+import org.chancery.twin.IngestService;
+import org.chancery.twin.TrafficForecastService;
+import org.chancery.twin.TwinEvent;
+import org.chancery.twin.TwinJournal;
+import org.chancery.twin.TwinReadModel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,14 +53,16 @@ public final class SimulationRunner implements AutoCloseable {
     private final AtomicReference<DeviceUplink> uplink = new AtomicReference<>();
     private boolean published;
 
-    private SimulationRunner(CitySimulation simulation, TwinJournal journal, TwinReadModel readModel, IngestService ingest) {
+    private SimulationRunner(
+            CitySimulation simulation, TwinJournal journal, TwinReadModel readModel, IngestService ingest) {
         this.simulation = simulation;
         this.journal = journal;
         this.readModel = readModel;
         this.ingest = ingest;
     }
 
-    public static SimulationRunner start(CitySimulation simulation, TwinJournal journal, TwinReadModel readModel, IngestService ingest) {
+    public static SimulationRunner start(
+            CitySimulation simulation, TwinJournal journal, TwinReadModel readModel, IngestService ingest) {
         SimulationRunner runner = new SimulationRunner(simulation, journal, readModel, ingest);
         if (simulation.setup.live()) {
             if (simulation.source() == TrafficForecastService.Source.RECORDING) {
@@ -78,7 +80,9 @@ public final class SimulationRunner implements AutoCloseable {
 
     /** @param tick runs before each step */
     public synchronized List<Report> steps(int count, Runnable tick) {
-        if (published && !isClosed() && !readModel.document(COLLECTION, HOST_KEY).equals(Optional.of(host))) {
+        if (published
+                && !isClosed()
+                && !readModel.document(COLLECTION, HOST_KEY).equals(Optional.of(host))) {
             stop();
         }
         if (isClosed() || !journal.isWritable()) {
@@ -88,7 +92,8 @@ public final class SimulationRunner implements AutoCloseable {
             publishEntities();
             published = true;
         }
-        Instant createdAt = Instant.parse(readModel.document(COLLECTION, CREATED_AT_KEY).orElseThrow());
+        Instant createdAt =
+                Instant.parse(readModel.document(COLLECTION, CREATED_AT_KEY).orElseThrow());
         simulation.start(new DeviceSimulator.InitialState(createdAt, readModel.now()::reported));
         DeviceUplink connection = Optional.ofNullable(uplink.get()).orElseGet(this::connect);
         List<Report> reports = new ArrayList<>();
@@ -109,12 +114,15 @@ public final class SimulationRunner implements AutoCloseable {
     /** Stores new and changed entities, and removes those left over from a different seed or size. */
     private void publishEntities() {
         CityState known = readModel.now();
-        List<TwinEvent> events = new ArrayList<>(List.of(new TwinEvent.DocumentStored(COLLECTION, HOST_KEY, Optional.of(host))));
+        List<TwinEvent> events =
+                new ArrayList<>(List.of(new TwinEvent.DocumentStored(COLLECTION, HOST_KEY, Optional.of(host))));
         String setupId = simulation.setup.seed() + " " + simulation.setup.sensors();
         Optional<String> before = readModel.document(COLLECTION, SETUP_KEY);
         if (before.isEmpty()) {
             events.add(new TwinEvent.DocumentStored(
-                    COLLECTION, CREATED_AT_KEY, Optional.of(simulation.clock.instant().toString())));
+                    COLLECTION,
+                    CREATED_AT_KEY,
+                    Optional.of(simulation.clock.instant().toString())));
         }
         if (!before.equals(Optional.of(setupId))) {
             before.ifPresent(previousSetup -> events.addAll(removeObsolete(previousSetup)));
@@ -128,7 +136,8 @@ public final class SimulationRunner implements AutoCloseable {
 
     private List<TwinEvent.EntityRemoved> removeObsolete(String previousSetup) {
         String[] fields = previousSetup.split(" ");
-        Set<String> retained = simulation.entities().stream().map(CityEntity::id).collect(Collectors.toSet());
+        Set<String> retained =
+                simulation.entities().stream().map(CityEntity::id).collect(Collectors.toSet());
         return CityGenerator.generate(Long.parseLong(fields[0]), Integer.parseInt(fields[1])).stream()
                 .map(CityEntity::id)
                 .filter(id -> !retained.contains(id))

@@ -69,7 +69,9 @@ public final class StreetGenerator {
             }
         }
         BilingualName line = new BilingualName("1路公交", "Line 1");
-        all.add(linkToCorridor(line.toEntity(CityVocabulary.BUS_LINE, "1"), true).withLocation(LocalPoint.line(axis)).withProperty(CityVocabulary.PERIOD, 60));
+        all.add(linkToCorridor(line.toEntity(CityVocabulary.BUS_LINE, "1"), true)
+                .withLocation(LocalPoint.line(axis))
+                .withProperty(CityVocabulary.PERIOD, 60));
         for (int i = 0; i < BUSES; i++) {
             all.add(linkToCorridor(line.numbered("车", "bus", i + 1).toEntity(CityVocabulary.BUS, "1-" + (i + 1)), true)
                     .withLocation((i % 2 == 0 ? axis.getFirst() : axis.getLast()).toPoint())
@@ -81,7 +83,9 @@ public final class StreetGenerator {
     private static CityEntity createSignal(RoadJunction junction) {
         BilingualName across = NORTH_SOUTH.get(junction.column() - 1);
         BilingualName name = EAST_WEST.get(junction.row() - 1).append(across.zh() + "口", " at " + across.en());
-        return linkToCorridor(CityDistrict.locate(name.toEntity(CityVocabulary.SIGNAL, junction.name()), junction.position()), junction.isOnCorridor())
+        return linkToCorridor(
+                        CityDistrict.locate(name.toEntity(CityVocabulary.SIGNAL, junction.name()), junction.position()),
+                        junction.isOnCorridor())
                 .withProperty(CityVocabulary.PERIOD, 60);
     }
 
@@ -92,7 +96,8 @@ public final class StreetGenerator {
                 .withProperty(CityVocabulary.SPEED_LIMIT, road.speedLimit());
         return linkToCorridor(
                 road.to().hasSignal()
-                        ? entity.withRelationship(CityVocabulary.ENDS_AT, List.of(road.to().signalId()))
+                        ? entity.withRelationship(
+                                CityVocabulary.ENDS_AT, List.of(road.to().signalId()))
                         : entity,
                 road.isOnCorridor());
     }
@@ -104,7 +109,8 @@ public final class StreetGenerator {
         BilingualName heading = road.isEastWest()
                 ? to.column() > from.column() ? new BilingualName("东", "east") : new BilingualName("西", "west")
                 : to.row() > from.row() ? new BilingualName("北", "north") : new BilingualName("南", "south");
-        return streetName(road).append(section + "段" + heading.zh() + "行", " " + section + " " + heading.en() + "bound");
+        return streetName(road)
+                .append(section + "段" + heading.zh() + "行", " " + section + " " + heading.en() + "bound");
     }
 
     /** Creates three detectors on the same queue, which corroborate each other, and the sign ahead of them. */
@@ -117,17 +123,22 @@ public final class StreetGenerator {
         for (CityEntity one : detectors) {
             all.add(one.withRelationship(
                     CityVocabulary.NEIGHBOURS,
-                    detectors.stream().filter(other -> other != one).map(CityEntity::id).toList()));
+                    detectors.stream()
+                            .filter(other -> other != one)
+                            .map(CityEntity::id)
+                            .toList()));
         }
         CityEntity sign = roadName(road).append("诱导屏", ", sign").toEntity(CityVocabulary.SIGN, road.name());
-        all.add(linkToCorridor(CityDistrict.locate(sign, road.pointAt(0.1, 13)), true).withProperty(CityVocabulary.PERIOD, 60));
+        all.add(linkToCorridor(CityDistrict.locate(sign, road.pointAt(0.1, 13)), true)
+                .withProperty(CityVocabulary.PERIOD, 60));
         return all;
     }
 
     private static CityEntity createDetector(RoadSegment road, String suffix, double fraction) {
         String letter = suffix.replace('-', ' ').toUpperCase(Locale.ROOT);
-        CityEntity detector =
-                roadName(road).append("检测器" + letter, ", detector" + letter).toEntity(CityVocabulary.DETECTOR, road.name() + suffix);
+        CityEntity detector = roadName(road)
+                .append("检测器" + letter, ", detector" + letter)
+                .toEntity(CityVocabulary.DETECTOR, road.name() + suffix);
         return linkToCorridor(CityDistrict.locate(detector, road.pointAt(fraction, 5)), road.isOnCorridor())
                 .withRelationship(CityVocabulary.OBSERVES, List.of(road.id()))
                 .withProperty(CityVocabulary.PERIOD, road.isOnCorridor() ? 30 : 60);

@@ -82,8 +82,12 @@ public final class SumoLauncher {
 
     /** @param options separated by spaces; file names are relative to the directory */
     private Process launch(String program, Path directory, String options, Path log) throws IOException {
-        List<String> command = new ArrayList<>(
-                List.of("/bin/sh", "-c", WATCHDOG_SCRIPT, "sh", binDirectory.resolve(program).toString()));
+        List<String> command = new ArrayList<>(List.of(
+                "/bin/sh",
+                "-c",
+                WATCHDOG_SCRIPT,
+                "sh",
+                binDirectory.resolve(program).toString()));
         // Validation would fetch schemas from the Internet.
         command.addAll(List.of((options + " --xml-validation never --no-warnings").split(" ")));
         ProcessBuilder builder = new ProcessBuilder(command)

@@ -29,11 +29,14 @@ record SumoNetwork(SumoLauncher sumo, Path directory) {
 
     static SumoNetwork build(SumoLauncher sumo, Path directory) throws IOException {
         Files.createDirectories(directory);
-        List<RoadJunction> junctions = RoadSegment.ALL.stream().map(RoadSegment::to).distinct().toList();
-        List<RoadJunction> signals = junctions.stream().filter(RoadJunction::hasSignal).toList();
+        List<RoadJunction> junctions =
+                RoadSegment.ALL.stream().map(RoadSegment::to).distinct().toList();
+        List<RoadJunction> signals =
+                junctions.stream().filter(RoadJunction::hasSignal).toList();
         List<RoadSegment> approaches =
                 RoadSegment.ALL.stream().filter(road -> road.to().hasSignal()).toList();
-        List<RoadSegment> entries = RoadSegment.ALL.stream().filter(RoadSegment::isEntry).toList();
+        List<RoadSegment> entries =
+                RoadSegment.ALL.stream().filter(RoadSegment::isEntry).toList();
         SumoNetwork network = new SumoNetwork(sumo, directory);
         network.write("nodes", junctions.stream().map(SumoNetwork::node));
         network.write("edges", RoadSegment.ALL.stream().map(SumoNetwork::edge));

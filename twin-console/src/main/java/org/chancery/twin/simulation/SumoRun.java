@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.twin.SimulatedCity.Trip;
 import org.chancery.twin.SimulatedCity.TripType;
-import org.chancery.twin.simulation.TrafficDemand.Departure;
 import org.chancery.twin.simulation.TraciClient.Command;
 import org.chancery.twin.simulation.TraciClient.Domain;
+import org.chancery.twin.simulation.TrafficDemand.Departure;
 
 /** One SUMO instance and its trips: either the main simulation or a fork. Not thread-safe. */
 final class SumoRun implements AutoCloseable {
@@ -54,7 +54,8 @@ final class SumoRun implements AutoCloseable {
     static SumoRun fork(Snapshot snapshot, String name) throws IOException {
         TrafficDemand demand = snapshot.demand.forForecast();
         String options = " --load-state " + snapshot.file + " --begin " + snapshot.second;
-        SumoRun run = new SumoRun(snapshot.network, snapshot.network.start(name, demand.departureSeed(), options), demand);
+        SumoRun run =
+                new SumoRun(snapshot.network, snapshot.network.start(name, demand.departureSeed(), options), demand);
         run.second = snapshot.second;
         snapshot.activeTrips.forEach(it -> run.activeTrips.put(it.vehicle(), it));
         return run;
@@ -63,7 +64,12 @@ final class SumoRun implements AutoCloseable {
     Snapshot save(String file) {
         sumo.send(List.of(Domain.SIMULATION.set(TraciClient.SAVE_STATE, "", file)));
         return new Snapshot(
-                network, file, demand, second, List.copyOf(activeTrips.values()), TrafficControls.read(sumo, TrafficControls.devices()));
+                network,
+                file,
+                demand,
+                second,
+                List.copyOf(activeTrips.values()),
+                TrafficControls.read(sumo, TrafficControls.devices()));
     }
 
     void applySettings(Map<String, String> settings) {
@@ -98,9 +104,12 @@ final class SumoRun implements AutoCloseable {
         commands.add(TraciClient.STEP);
         sumo.send(commands);
         second++;
-        TraciClient.Values changes =
-                sumo.send(List.of(Domain.SIMULATION.get(TraciClient.DEPARTED, ""), Domain.SIMULATION.get(TraciClient.ARRIVED, "")));
-        changes.nextStrings().stream().map(activeTrips::get).filter(Departure::followsSigns).forEach(this::divertIfSigned);
+        TraciClient.Values changes = sumo.send(List.of(
+                Domain.SIMULATION.get(TraciClient.DEPARTED, ""), Domain.SIMULATION.get(TraciClient.ARRIVED, "")));
+        changes.nextStrings().stream()
+                .map(activeTrips::get)
+                .filter(Departure::followsSigns)
+                .forEach(this::divertIfSigned);
         for (String vehicle : changes.nextStrings()) {
             finished.add(toTrip(activeTrips.remove(vehicle), 0, true));
             if (finished.size() > MAX_FINISHED_TRIPS) {

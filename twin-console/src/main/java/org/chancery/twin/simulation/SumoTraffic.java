@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.SimulatedCity.Trip;
 import org.chancery.twin.SimulatedCity.TripType;
-import org.chancery.twin.CityVocabulary;
-import org.chancery.twin.simulation.TrafficDemand.Departure;
 import org.chancery.twin.simulation.TraciClient.Command;
 import org.chancery.twin.simulation.TraciClient.Domain;
+import org.chancery.twin.simulation.TrafficDemand.Departure;
 import org.locationtech.jts.geom.Coordinate;
 
 /** Traffic simulated by SUMO, as measured by the roadside devices. */
@@ -55,7 +55,9 @@ final class SumoTraffic implements TrafficModel {
                     TrafficControls.attribute(device),
                     TrafficControls.read(run.sumo, List.of(device)).get(device));
         }
-        return detectors.containsKey(device) ? detectors.get(device).reading() : readBus(StreetGenerator.FLEET.indexOf(device));
+        return detectors.containsKey(device)
+                ? detectors.get(device).reading()
+                : readBus(StreetGenerator.FLEET.indexOf(device));
     }
 
     /** Returns a bus's values. Between trips, and while waiting to enter the city, it is stationary at a terminus. */
@@ -71,12 +73,20 @@ final class SumoTraffic implements TrafficModel {
                 Domain.VEHICLE.get(TraciClient.SPEED, trip.get().vehicle()),
                 Domain.VEHICLE.get(TraciClient.POSITION, trip.get().vehicle())));
         double speed = results.nextNumber();
-        return speed < 0 ? positionValues(roads.getFirst().from().position(), 0) : positionValues(results.nextPoint(), speed * 3.6);
+        return speed < 0
+                ? positionValues(roads.getFirst().from().position(), 0)
+                : positionValues(results.nextPoint(), speed * 3.6);
     }
 
     private static Map<String, Object> positionValues(LocalPoint point, double speed) {
         Coordinate coordinate = point.toWgs84();
-        return Map.of(CityVocabulary.LONGITUDE, coordinate.x, CityVocabulary.LATITUDE, coordinate.y, CityVocabulary.SPEED, SensorNoise.round(speed, 1));
+        return Map.of(
+                CityVocabulary.LONGITUDE,
+                coordinate.x,
+                CityVocabulary.LATITUDE,
+                coordinate.y,
+                CityVocabulary.SPEED,
+                SensorNoise.round(speed, 1));
     }
 
     @Override

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.chancery.twin.TrafficForecastService.Plan;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TrafficForecastService.Plan;
 import org.chancery.twin.simulation.TraciClient.Command;
 import org.chancery.twin.simulation.TraciClient.Domain;
 
@@ -33,10 +33,14 @@ final class TrafficControls {
                 all.put(end.signalId(), new Control(CityVocabulary.PROGRAMME, end.name(), "normal", "peak", firstPlan));
             }
             if (road.isEntry()) {
-                all.put(StreetGenerator.signId(road), new Control(CityVocabulary.MESSAGE, road.name(), "blank", "divert", Plan.C));
+                all.put(
+                        StreetGenerator.signId(road),
+                        new Control(CityVocabulary.MESSAGE, road.name(), "blank", "divert", Plan.C));
             }
         }
-        all.put(StreetGenerator.BUS_LINE, new Control(CityVocabulary.SERVICE, KERB_LANES.getFirst(), "normal", "priority", Plan.B));
+        all.put(
+                StreetGenerator.BUS_LINE,
+                new Control(CityVocabulary.SERVICE, KERB_LANES.getFirst(), "normal", "priority", Plan.B));
         return all;
     }
 
@@ -54,7 +58,8 @@ final class TrafficControls {
 
     static boolean accepts(String device, String attribute, String value) {
         Control control = ALL.get(device);
-        return control.attribute.equals(attribute) && (value.equals(control.defaultValue) || value.equals(control.activeValue));
+        return control.attribute.equals(attribute)
+                && (value.equals(control.defaultValue) || value.equals(control.activeValue));
     }
 
     /** Returns the settings of the corridor's devices under a plan, by device. */
@@ -62,7 +67,8 @@ final class TrafficControls {
         Map<String, String> settings = new LinkedHashMap<>();
         ALL.forEach((device, control) -> {
             if (control.firstPlan != null) {
-                settings.put(device, plan.compareTo(control.firstPlan) >= 0 ? control.activeValue : control.defaultValue);
+                settings.put(
+                        device, plan.compareTo(control.firstPlan) >= 0 ? control.activeValue : control.defaultValue);
             }
         });
         return settings;
@@ -75,7 +81,8 @@ final class TrafficControls {
     static List<Command> toCommands(String device, String value) {
         Control control = ALL.get(device);
         return switch (control.attribute) {
-            case CityVocabulary.PROGRAMME -> List.of(Domain.SIGNAL.set(TraciClient.SWITCH_PROGRAMME, control.name, value));
+            case CityVocabulary.PROGRAMME ->
+                List.of(Domain.SIGNAL.set(TraciClient.SWITCH_PROGRAMME, control.name, value));
             case CityVocabulary.MESSAGE -> List.of(Domain.POINT.set(TraciClient.TYPE, control.name, value));
             default -> {
                 String[] allowed = {value.equals(control.activeValue) ? "bus" : "emergency"};

@@ -24,7 +24,8 @@ final class TrafficDetector {
     static final int SAMPLE_SECONDS = 4;
 
     /** @param speeds summed over the vehicles present; {@code seconds} is summed over those that exited */
-    private record Sample(double occupancy, double vehicles, double speeds, double halting, int exited, double seconds) {}
+    private record Sample(
+            double occupancy, double vehicles, double speeds, double halting, int exited, double seconds) {}
 
     private final RoadSegment road;
     private final String suffix;
@@ -41,11 +42,13 @@ final class TrafficDetector {
     static Map<String, TrafficDetector> createAll() {
         Map<String, TrafficDetector> all = new LinkedHashMap<>();
         for (RoadSegment road : RoadSegment.ALL) {
-            List<String> suffixes = new ArrayList<>(road.isEntry() ? StreetGenerator.EXTRA_DETECTOR_SUFFIXES : List.of());
+            List<String> suffixes =
+                    new ArrayList<>(road.isEntry() ? StreetGenerator.EXTRA_DETECTOR_SUFFIXES : List.of());
             if (road.hasDetector()) {
                 suffixes.add("");
             }
-            suffixes.forEach(it -> all.put(CityVocabulary.id(CityVocabulary.DETECTOR, road.name() + it), new TrafficDetector(road, it)));
+            suffixes.forEach(it -> all.put(
+                    CityVocabulary.id(CityVocabulary.DETECTOR, road.name() + it), new TrafficDetector(road, it)));
         }
         return all;
     }
@@ -53,7 +56,9 @@ final class TrafficDetector {
     void addQueries(List<Command> queries) {
         Domain domain = suffix.isEmpty() ? Domain.LANE : Domain.LANE_AREA;
         for (String lane : road.lanes()) {
-            for (int variable : new int[] {TraciClient.VEHICLES, TraciClient.OCCUPANCY, TraciClient.MEAN_SPEED, TraciClient.HALTING}) {
+            for (int variable :
+                    new int[] {TraciClient.VEHICLES, TraciClient.OCCUPANCY, TraciClient.MEAN_SPEED, TraciClient.HALTING
+                    }) {
                 queries.add(domain.get(variable, lane + suffix));
             }
         }
@@ -69,7 +74,9 @@ final class TrafficDetector {
         for (int lane = 0; lane < lanes; lane++) {
             List<String> vehicles = results.nextStrings();
             present.addAll(vehicles);
-            occupancy += results.nextNumber() * (suffix.isEmpty() ? 100 : 1) / lanes; // a lane reports a fraction, not a percentage
+            occupancy += results.nextNumber()
+                    * (suffix.isEmpty() ? 100 : 1)
+                    / lanes; // a lane reports a fraction, not a percentage
             speeds += results.nextNumber() * 3.6 * vehicles.size();
             halting += results.nextNumber();
         }
@@ -84,7 +91,8 @@ final class TrafficDetector {
             }
         }
         boolean atBoundary = !road.from().hasSignal();
-        present.forEach(it -> enteredAt.putIfAbsent(it, atBoundary ? run.departure(it).second() + SAMPLE_SECONDS / 2 : run.second()));
+        present.forEach(it ->
+                enteredAt.putIfAbsent(it, atBoundary ? run.departure(it).second() + SAMPLE_SECONDS / 2 : run.second()));
         samples.add(new Sample(occupancy, present.size(), speeds, halting, exited, seconds));
         if (samples.size() > SumoNetwork.CYCLE / SAMPLE_SECONDS) {
             samples.remove();
@@ -99,7 +107,9 @@ final class TrafficDetector {
         double vehicles = sum(Sample::vehicles);
         double exited = sum(Sample::exited);
         values.put(CityVocabulary.OCCUPANCY, SensorNoise.round(sum(Sample::occupancy) / samples.size(), 1));
-        values.put(CityVocabulary.SPEED, SensorNoise.round(vehicles == 0 ? road.speedLimit() : sum(Sample::speeds) / vehicles, 1));
+        values.put(
+                CityVocabulary.SPEED,
+                SensorNoise.round(vehicles == 0 ? road.speedLimit() : sum(Sample::speeds) / vehicles, 1));
         values.put(CityVocabulary.QUEUE, SensorNoise.round(sum(Sample::halting) / samples.size(), 1));
         values.put(CityVocabulary.FLOW, SensorNoise.round(exited * 3600 / (samples.size() * SAMPLE_SECONDS), 0));
         if (suffix.isEmpty() && exited > 0) {

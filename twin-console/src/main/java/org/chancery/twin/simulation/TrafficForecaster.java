@@ -17,10 +17,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.chancery.twin.TrafficForecastService.Outcome;
-import org.chancery.twin.TrafficForecastService.Plan;
 import org.chancery.twin.SimulatedCity.Trip;
 import org.chancery.twin.SimulatedCity.TripType;
+import org.chancery.twin.TrafficForecastService.Outcome;
+import org.chancery.twin.TrafficForecastService.Plan;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,7 +63,8 @@ final class TrafficForecaster implements AutoCloseable {
         return List.of();
     }
 
-    private List<Outcome> simulateAll(SumoRun.Snapshot snapshot, int seconds) throws InterruptedException, ExecutionException {
+    private List<Outcome> simulateAll(SumoRun.Snapshot snapshot, int seconds)
+            throws InterruptedException, ExecutionException {
         List<Callable<Outcome>> forks = Stream.of(Plan.values())
                 .<Callable<Outcome>>map(plan -> () -> simulate(snapshot, plan, seconds))
                 .toList();
@@ -78,7 +79,8 @@ final class TrafficForecaster implements AutoCloseable {
         }
     }
 
-    private Outcome simulate(SumoRun.Snapshot snapshot, Plan plan, int seconds) throws IOException, InterruptedException {
+    private Outcome simulate(SumoRun.Snapshot snapshot, Plan plan, int seconds)
+            throws IOException, InterruptedException {
         try (SumoRun run = SumoRun.fork(snapshot, "forecast-" + plan)) {
             Map<String, String> settings = new LinkedHashMap<>(snapshot.settings());
             settings.putAll(TrafficControls.settingsFor(plan));
@@ -91,7 +93,10 @@ final class TrafficForecaster implements AutoCloseable {
             }
             List<Trip> trips = run.trips();
             return new Outcome(
-                    plan, Trip.meanSeconds(trips, TripType.CORRIDOR), Trip.meanSeconds(trips, TripType.CROSS), Trip.meanSeconds(trips, TripType.BUS));
+                    plan,
+                    Trip.meanSeconds(trips, TripType.CORRIDOR),
+                    Trip.meanSeconds(trips, TripType.CROSS),
+                    Trip.meanSeconds(trips, TripType.BUS));
         }
     }
 

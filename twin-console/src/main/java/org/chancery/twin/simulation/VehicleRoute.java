@@ -16,7 +16,8 @@ record VehicleRoute(List<RoadSegment> roads) {
     /**
      * The routes from each origin. The first goes straight on; the others turn right once, but never into the corridor.
      */
-    static final Map<RoadSegment, List<VehicleRoute>> BY_ORIGIN = ORIGINS.stream().collect(Collectors.toMap(origin -> origin, VehicleRoute::routesFrom));
+    static final Map<RoadSegment, List<VehicleRoute>> BY_ORIGIN =
+            ORIGINS.stream().collect(Collectors.toMap(origin -> origin, VehicleRoute::routesFrom));
 
     /** Returns the detour along the next street to the right, from the corridor's first signal to its last. */
     static VehicleRoute detour(RoadSegment entry) {
@@ -56,6 +57,9 @@ record VehicleRoute(List<RoadSegment> roads) {
 
     /** At the limit, from the start of the road of this index. */
     double freeFlowSecondsFrom(int index) {
-        return roads.stream().skip(index).mapToDouble(RoadSegment::freeFlowSeconds).sum();
+        return roads.stream()
+                .skip(index)
+                .mapToDouble(RoadSegment::freeFlowSeconds)
+                .sum();
     }
 }

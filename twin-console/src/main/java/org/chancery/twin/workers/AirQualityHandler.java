@@ -6,8 +6,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinReadModel;
 
 /**
  * Computes a district's air quality from its stations' trusted readings. A daily index is the mean of the hourly means.
@@ -26,7 +26,8 @@ record AirQualityHandler(TwinReadModel readModel, CaseSubjectLocks locks, Device
         Map<String, Object> variables = new HashMap<>();
         variables.put("place", TwinJobContext.nameOf(context.requireSubjectEntity(readModel.now())));
         variables.put("held", locks.acquireOrDetectConflict("air", context));
-        variables.put("regime", context.text("regime").isEmpty() ? PollutionMeasureHandler.NORMAL : context.text("regime"));
+        variables.put(
+                "regime", context.text("regime").isEmpty() ? PollutionMeasureHandler.NORMAL : context.text("regime"));
         variables.put("aqiNow", meanIndex(hourlyMeans(context, ReadingWindow.last(Duration.ofHours(1), clock))));
         ReadingWindow day = ReadingWindow.last(DAY, clock);
         Collection<Double> today = hourlyMeans(context, day);
@@ -48,7 +49,8 @@ record AirQualityHandler(TwinReadModel readModel, CaseSubjectLocks locks, Device
     Map<String, Object> measureEffect(TwinJobContext context) {
         return commands.commandPeriod(context)
                 .map(active -> {
-                    Collection<Double> before = hourlyMeans(context, ReadingWindow.before(active.from(), context.duration("before")));
+                    Collection<Double> before =
+                            hourlyMeans(context, ReadingWindow.before(active.from(), context.duration("before")));
                     Collection<Double> after = hourlyMeans(context, active);
                     return before.isEmpty() || after.isEmpty()
                             ? Map.<String, Object>of()

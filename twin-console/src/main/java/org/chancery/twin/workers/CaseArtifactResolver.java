@@ -25,7 +25,8 @@ public record CaseArtifactResolver(Engine engine, TwinReadModel readModel) {
     public List<CaseArtifact> resolve(Actor reader, String caseNumber) {
         List<CaseArtifact> all = Stream.concat(
                         findReferenced(caseNumber, "evidence", CaseArtifact.Kind.EVIDENCE, AlertEvidence.COLLECTION),
-                        findReferenced(caseNumber, "ordersHash", CaseArtifact.Kind.ORDERS, DeviceCommandIssuer.COLLECTION))
+                        findReferenced(
+                                caseNumber, "ordersHash", CaseArtifact.Kind.ORDERS, DeviceCommandIssuer.COLLECTION))
                 .toList();
         if (!all.isEmpty()) {
             engine.cases().view(reader, caseNumber); // throws if the user may not read the case
@@ -33,14 +34,16 @@ public record CaseArtifactResolver(Engine engine, TwinReadModel readModel) {
         return all;
     }
 
-    private Stream<CaseArtifact> findReferenced(String caseNumber, String variable, CaseArtifact.Kind kind, String collection) {
+    private Stream<CaseArtifact> findReferenced(
+            String caseNumber, String variable, CaseArtifact.Kind kind, String collection) {
         return engine.city().cityCases().valueHistory(caseNumber, variable).stream()
                 .map(hash -> new CaseArtifact(kind, hash.text(), hash.since(), loadText(collection, hash.text())));
     }
 
     /** Returns the whole text or nothing, since a redacted text would not match its hash. */
     private Optional<String> loadText(String collection, String hash) {
-        return readModel.document(collection, hash)
+        return readModel
+                .document(collection, hash)
                 .filter(text -> TextHash.of(text).equals(hash))
                 .filter(text -> ID_DELIMITER.splitAsStream(text).noneMatch(readModel::isPersonal));
     }

@@ -4,11 +4,11 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService.Job;
+import org.chancery.engine.CityServices;
 import org.chancery.twin.DeviceCommandService;
-import org.chancery.twin.TrafficForecastService;
 import org.chancery.twin.KnowledgeGraph;
+import org.chancery.twin.TrafficForecastService;
 import org.chancery.twin.TwinJournal;
 import org.chancery.twin.TwinReadModel;
 
@@ -17,9 +17,15 @@ import org.chancery.twin.TwinReadModel;
  * and act. Decisions belong in the models, where witnesses can check them.
  */
 public record CityJobHandlers(
-        TwinJournal journal, TwinReadModel readModel, KnowledgeGraph graph, DeviceCommandService commands, TrafficForecastService forecasts, Clock clock) {
+        TwinJournal journal,
+        TwinReadModel readModel,
+        KnowledgeGraph graph,
+        DeviceCommandService commands,
+        TrafficForecastService forecasts,
+        Clock clock) {
 
-    private record NamedHandler(String topic, Function<TwinJobContext, Map<String, Object>> action) implements TwinJobHandler {
+    private record NamedHandler(String topic, Function<TwinJobContext, Map<String, Object>> action)
+            implements TwinJobHandler {
 
         @Override
         public Map<String, Object> handle(Job job) {

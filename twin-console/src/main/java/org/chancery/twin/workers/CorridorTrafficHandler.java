@@ -10,11 +10,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinReadModel;
 
 /** Computes a corridor's traffic metrics from its detectors' trusted readings. */
-record CorridorTrafficHandler(TwinReadModel readModel, CaseSubjectLocks locks, DeviceCommandIssuer commands, TrafficPlanHandler plans, Clock clock) {
+record CorridorTrafficHandler(
+        TwinReadModel readModel,
+        CaseSubjectLocks locks,
+        DeviceCommandIssuer commands,
+        TrafficPlanHandler plans,
+        Clock clock) {
 
     /**
      * Reads the mean of each metric at the worst entry. {@code demand} is the flow as a percentage of the flow before
@@ -22,10 +27,13 @@ record CorridorTrafficHandler(TwinReadModel readModel, CaseSubjectLocks locks, D
      */
     Map<String, Object> read(TwinJobContext context) {
         CityEntity corridor = context.requireSubjectEntity(readModel.now());
-        List<CityEntity> entries = detectors(context).filter(CorridorTrafficHandler::isEntry).toList();
+        List<CityEntity> entries =
+                detectors(context).filter(CorridorTrafficHandler::isEntry).toList();
         ReadingWindow window = ReadingWindow.last(context.duration("window"), clock);
         Optional<ReadingWindow> commandPeriod = commands.commandPeriod(context);
-        double jam = commandPeriod.map(range -> highestMean(entries, CityVocabulary.FLOW, ReadingWindow.before(range.from(), context.duration("before"))))
+        double jam = commandPeriod
+                .map(range -> highestMean(
+                        entries, CityVocabulary.FLOW, ReadingWindow.before(range.from(), context.duration("before"))))
                 .orElse(0.0);
         return Map.of(
                 "place", TwinJobContext.nameOf(corridor),
@@ -34,14 +42,19 @@ record CorridorTrafficHandler(TwinReadModel readModel, CaseSubjectLocks locks, D
                 "detectors", means(entries, CityVocabulary.OCCUPANCY, window).count(),
                 "occupancy", TwinJobContext.round(highestMean(entries, CityVocabulary.OCCUPANCY, window)),
                 "queue", TwinJobContext.round(highestMean(entries, CityVocabulary.QUEUE, window)),
-                "demand", jam > 0 ? TwinJobContext.round(100 * highestMean(entries, CityVocabulary.FLOW, window) / jam) : 100.0,
+                "demand",
+                        jam > 0
+                                ? TwinJobContext.round(100 * highestMean(entries, CityVocabulary.FLOW, window) / jam)
+                                : 100.0,
                 "minutes",
-                        Duration.between(planStart(context, commandPeriod), clock.instant()).toMinutes());
+                        Duration.between(planStart(context, commandPeriod), clock.instant())
+                                .toMinutes());
     }
 
     /** Returns when the plan took effect, or the case's start if the plan was already active. */
     private Instant planStart(TwinJobContext context, Optional<ReadingWindow> commandPeriod) {
-        return commandPeriod.map(ReadingWindow::until)
+        return commandPeriod
+                .map(ReadingWindow::until)
                 .or(() -> locks.findStartTime(context.caseNumber()))
                 .orElseGet(clock::instant);
     }
@@ -62,7 +75,8 @@ record CorridorTrafficHandler(TwinReadModel readModel, CaseSubjectLocks locks, D
                 .map(range -> travelTimesByRoad(context, range))
                 .orElse(Map.of());
         List<String> both = before.keySet().stream().filter(after::containsKey).toList();
-        long directions = Math.max(1, detectors(context).filter(CorridorTrafficHandler::isEntry).count());
+        long directions = Math.max(
+                1, detectors(context).filter(CorridorTrafficHandler::isEntry).count());
         return both.isEmpty()
                 ? Map.of()
                 : TwinJobContext.effectVariables(
@@ -76,7 +90,8 @@ record CorridorTrafficHandler(TwinReadModel readModel, CaseSubjectLocks locks, D
      * after the rush is not credited to the plan, but a gridlock, which also has little flow, does count.
      */
     private Optional<ReadingWindow> rushPeriod(TwinJobContext context, ReadingWindow jam, Instant from) {
-        List<CityEntity> entries = detectors(context).filter(CorridorTrafficHandler::isEntry).toList();
+        List<CityEntity> entries =
+                detectors(context).filter(CorridorTrafficHandler::isEntry).toList();
         double share = Double.parseDouble(context.property("rushPerCent")) / 100;
         double flow = share * highestMean(entries, CityVocabulary.FLOW, jam);
         double occupancy = share * highestMean(entries, CityVocabulary.OCCUPANCY, jam);
@@ -86,8 +101,8 @@ record CorridorTrafficHandler(TwinReadModel readModel, CaseSubjectLocks locks, D
                         part -> length.isPositive() && part.until().isAfter(from),
                         part -> ReadingWindow.before(part.from(), length))
                 .map(part -> part.notBefore(from))
-                .filter(part ->
-                        highestMean(entries, CityVocabulary.FLOW, part) >= flow || highestMean(entries, CityVocabulary.OCCUPANCY, part) >= occupancy)
+                .filter(part -> highestMean(entries, CityVocabulary.FLOW, part) >= flow
+                        || highestMean(entries, CityVocabulary.OCCUPANCY, part) >= occupancy)
                 .findFirst()
                 .map(last -> new ReadingWindow(from, last.until()));
     }
@@ -120,6 +135,7 @@ record CorridorTrafficHandler(TwinReadModel readModel, CaseSubjectLocks locks, D
 
     private Stream<Double> means(List<CityEntity> entries, String attribute, ReadingWindow range) {
         return entries.stream()
-                .flatMap(entry -> range.mean(readModel, entry, attribute).stream().boxed());
+                .flatMap(entry ->
+                        range.mean(readModel, entry, attribute).stream().boxed());
     }
 }

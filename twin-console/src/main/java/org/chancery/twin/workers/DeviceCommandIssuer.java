@@ -14,11 +14,11 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.TextHash;
+import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.DeviceCommandService;
 import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinJournal;
 import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.DeviceCommand;
 
 /** Issues a job's device commands and reports the results to its case. */
 record DeviceCommandIssuer(TwinJournal journal, TwinReadModel readModel, DeviceCommandService commands) {
@@ -53,7 +53,8 @@ record DeviceCommandIssuer(TwinJournal journal, TwinReadModel readModel, DeviceC
      */
     boolean isNeeded(TwinJobContext context, DesiredSetting setting) {
         Optional<DeviceCommand> last = lastCommand(setting);
-        if (last.filter(command -> !command.stage().isFinal() || command.id().equals(commandId(context, setting.device())))
+        if (last.filter(command ->
+                        !command.stage().isFinal() || command.id().equals(commandId(context, setting.device())))
                 .isPresent()) {
             return true;
         }
@@ -61,10 +62,12 @@ record DeviceCommandIssuer(TwinJournal journal, TwinReadModel readModel, DeviceC
             return last.map(command -> hasFailed(command) || !command.value().equals(setting.value()))
                     .orElse(!setting.baseline());
         }
-        Optional<DeviceCommand> conflicting = last.filter(command -> !command.value().equals(setting.value()));
+        Optional<DeviceCommand> conflicting =
+                last.filter(command -> !command.value().equals(setting.value()));
         return Optional.ofNullable(readModel.now().reported(setting.device()).get(setting.attribute()))
                 .map(reading -> !reading.value().equals(setting.value())
-                        || conflicting.filter(command -> !reading.at().isAfter(command.at()))
+                        || conflicting
+                                .filter(command -> !reading.at().isAfter(command.at()))
                                 .isPresent())
                 .orElse(!setting.baseline() || conflicting.isPresent());
     }
@@ -84,7 +87,12 @@ record DeviceCommandIssuer(TwinJournal journal, TwinReadModel readModel, DeviceC
 
     private DeviceCommand issue(TwinJobContext context, DesiredSetting setting, Duration timeout) {
         return commands.execute(
-                commandId(context, setting.device()), context.caseNumber(), setting.device(), setting.attribute(), setting.value(), timeout);
+                commandId(context, setting.device()),
+                context.caseNumber(),
+                setting.device(),
+                setting.attribute(),
+                setting.value(),
+                timeout);
     }
 
     /**
@@ -94,17 +102,22 @@ record DeviceCommandIssuer(TwinJournal journal, TwinReadModel readModel, DeviceC
      * @param accumulate whether to add failures to those that the case already has
      */
     Map<String, Object> recordResults(TwinJobContext context, List<DeviceCommand> issued, boolean accumulate) {
-        List<DeviceCommand> failed = issued.stream().filter(DeviceCommandIssuer::hasFailed).toList();
+        List<DeviceCommand> failed =
+                issued.stream().filter(DeviceCommandIssuer::hasFailed).toList();
         long before = accumulate ? context.number("notApplied").orElse(0).longValue() : 0;
         Map<String, Object> variables = new HashMap<>();
         variables.put("orders", (long) issued.size());
         variables.put("notApplied", before + failed.size());
         variables.put(
                 "failures",
-                appendLines(accumulate ? context.text("failures") : "", failed.stream().map(this::describeFailure)));
+                appendLines(
+                        accumulate ? context.text("failures") : "",
+                        failed.stream().map(this::describeFailure)));
         variables.put(
                 "failedDevices",
-                appendLines(accumulate ? context.text("failedDevices") : "", failed.stream().map(DeviceCommand::device)));
+                appendLines(
+                        accumulate ? context.text("failedDevices") : "",
+                        failed.stream().map(DeviceCommand::device)));
         variables.put("ordersHash", issued.isEmpty() ? "" : storeLog(context, issued));
         return variables;
     }
@@ -115,7 +128,8 @@ record DeviceCommandIssuer(TwinJournal journal, TwinReadModel readModel, DeviceC
 
     /** Describes a failure in both languages, like {@link TwinJobContext#nameOf}. */
     private String describeFailure(DeviceCommand command) {
-        String name = readModel.now()
+        String name = readModel
+                .now()
                 .entity(command.device())
                 .filter(device -> !readModel.isPersonal(device.id()))
                 .map(TwinJobContext::nameOf)
@@ -131,22 +145,25 @@ record DeviceCommandIssuer(TwinJournal journal, TwinReadModel readModel, DeviceC
 
     private static String appendLines(String known, Stream<String> more) {
         String all = Stream.concat(known.lines(), more).distinct().collect(Collectors.joining("\n"));
-        return all.length() <= MAX_VARIABLE_LENGTH ? all : all.substring(0, Math.max(all.lastIndexOf('\n', MAX_VARIABLE_LENGTH), 0));
+        return all.length() <= MAX_VARIABLE_LENGTH
+                ? all
+                : all.substring(0, Math.max(all.lastIndexOf('\n', MAX_VARIABLE_LENGTH), 0));
     }
 
     private String storeLog(TwinJobContext context, List<DeviceCommand> issued) {
         List<DeviceCommand> stages = readModel.commands(context.caseNumber());
         StringBuilder text = new StringBuilder("case " + context.caseNumber() + "\n");
         for (DeviceCommand command : issued) {
-            text.append("order %s %s %s %s\n".formatted(command.id(), command.device(), command.attribute(), command.value()));
+            text.append("order %s %s %s %s\n"
+                    .formatted(command.id(), command.device(), command.attribute(), command.value()));
             stages.stream()
                     .filter(stage -> stage.id().equals(command.id()))
                     .map(stage -> "stage %s %s %s".formatted(stage.at(), stage.stage(), stage.reason()))
                     .forEach(line -> text.append(line.strip()).append('\n'));
             Optional.ofNullable(readModel.now().reported(command.device()).get(command.attribute()))
                     .filter(reading -> !readModel.isPersonal(reading.device())) // stored documents cannot be erased
-                    .ifPresent(
-                            reading -> text.append("read %s %s %s\n".formatted(reading.at(), reading.sequence(), reading.value())));
+                    .ifPresent(reading -> text.append(
+                            "read %s %s %s\n".formatted(reading.at(), reading.sequence(), reading.value())));
         }
         String hash = TextHash.of(text.toString());
         journal.append(List.of(new TwinEvent.DocumentStored(COLLECTION, hash, Optional.of(text.toString()))));
@@ -158,6 +175,7 @@ record DeviceCommandIssuer(TwinJournal journal, TwinReadModel readModel, DeviceC
         List<DeviceCommand> stages = readModel.commands(context.caseNumber());
         return stages.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ReadingWindow(stages.getFirst().at(), stages.getLast().at()));
+                : Optional.of(new ReadingWindow(
+                        stages.getFirst().at(), stages.getLast().at()));
     }
 }

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.chancery.engine.AlertService;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService;
+import org.chancery.engine.CityServices;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestFault;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinReadModel;
 
 /**
  * Diagnoses devices and opens inspection cases. For a household device, it uses only message faults and the alert,
@@ -34,8 +34,8 @@ record EquipmentInspectionHandler(TwinReadModel readModel, CaseSubjectLocks lock
     private static final int MAX_MISSED_REPORTS = 3;
 
     /** Excludes gaps and overload, which are problems of the network or the twin, not of the device. */
-    private static final List<IngestFault.Kind> FAULTS_BY_SEVERITY =
-            List.of(IngestFault.Kind.FORGED, IngestFault.Kind.REPLAY, IngestFault.Kind.CLOCK_SHIFT, IngestFault.Kind.MALFORMED);
+    private static final List<IngestFault.Kind> FAULTS_BY_SEVERITY = List.of(
+            IngestFault.Kind.FORGED, IngestFault.Kind.REPLAY, IngestFault.Kind.CLOCK_SHIFT, IngestFault.Kind.MALFORMED);
 
     Map<String, Object> read(TwinJobContext context) {
         CityEntity device = context.requireSubjectEntity(readModel.now());
@@ -60,13 +60,15 @@ record EquipmentInspectionHandler(TwinReadModel readModel, CaseSubjectLocks lock
      * Rechecks a device, and reports the effect if its readings were the problem. A removed device counts as healthy.
      */
     Map<String, Object> check(TwinJobContext context) {
-        Map<String, Object> variables = new HashMap<>(Map.of("ailment", HEALTHY, "alertStands", isAlertActive(context)));
+        Map<String, Object> variables =
+                new HashMap<>(Map.of("ailment", HEALTHY, "alertStands", isAlertActive(context)));
         readModel.now().entity(context.subject()).ifPresent(device -> {
             ReadingWindow window = window(context, device);
             variables.put("ailment", diagnose(device, window));
             context.number("trustedBefore")
                     .ifPresent(before -> trustedPercentage(device, window)
-                            .ifPresent(after -> variables.putAll(TwinJobContext.effectVariables("trusted", before.doubleValue(), after))));
+                            .ifPresent(after -> variables.putAll(
+                                    TwinJobContext.effectVariables("trusted", before.doubleValue(), after))));
         });
         return variables;
     }
@@ -101,7 +103,8 @@ record EquipmentInspectionHandler(TwinReadModel readModel, CaseSubjectLocks lock
 
     private boolean isAlertActive(TwinJobContext context) {
         String alert = context.text("alert");
-        return !alert.isEmpty() && services.alerts().get(CityServices.TWIN, alert).state() != AlertService.State.CLEARED;
+        return !alert.isEmpty()
+                && services.alerts().get(CityServices.TWIN, alert).state() != AlertService.State.CLEARED;
     }
 
     private ReadingWindow window(TwinJobContext context, CityEntity device) {
@@ -117,14 +120,17 @@ record EquipmentInspectionHandler(TwinReadModel readModel, CaseSubjectLocks lock
     }
 
     private String diagnose(CityEntity device, ReadingWindow window) {
-        List<IngestFault.Kind> faults = readModel.faults(device.id(), window.from(), window.until(), MAX_FAULTS).stream()
-                .map(IngestFault::kind)
-                .toList();
+        List<IngestFault.Kind> faults =
+                readModel.faults(device.id(), window.from(), window.until(), MAX_FAULTS).stream()
+                        .map(IngestFault::kind)
+                        .toList();
         return FAULTS_BY_SEVERITY.stream()
                 .filter(faults::contains)
                 .findFirst()
                 .map(EquipmentInspectionHandler::toCode)
-                .orElseGet(() -> readModel.isPersonal(device.id()) ? HEALTHY : diagnoseReadings(device, readings(device, window)));
+                .orElseGet(() -> readModel.isPersonal(device.id())
+                        ? HEALTHY
+                        : diagnoseReadings(device, readings(device, window)));
     }
 
     private static String diagnoseReadings(CityEntity device, List<SensorReading> all) {
@@ -133,22 +139,30 @@ record EquipmentInspectionHandler(TwinReadModel readModel, CaseSubjectLocks lock
         return readings.stream()
                 .filter(reading -> reading.quality() != ReadingQuality.TRUSTED)
                 .max(Comparator.comparing(SensorReading::at))
-                .map(reading ->
-                        toCode(reading.quality() == ReadingQuality.CLOCK_SHIFTED ? IngestFault.Kind.CLOCK_SHIFT : reading.quality()))
+                .map(reading -> toCode(
+                        reading.quality() == ReadingQuality.CLOCK_SHIFTED
+                                ? IngestFault.Kind.CLOCK_SHIFT
+                                : reading.quality()))
                 .orElse(readings.isEmpty() && period(device).isPresent() ? "silent" : HEALTHY);
     }
 
     /** Returns the percentage of expected reports that arrived and were fully trusted. */
     private Optional<Double> trustedPercentage(CityEntity device, ReadingWindow window) {
-        return period(device).filter(period -> !readModel.isPersonal(device.id())).map(period -> {
-            Collection<Boolean> reports = readings(device, window).stream()
-                    .collect(Collectors.toMap(
-                            SensorReading::at, reading -> reading.quality() == ReadingQuality.TRUSTED, Boolean::logicalAnd))
-                    .values();
-            long expected = Duration.between(window.from(), window.until()).dividedBy(period);
-            return TwinJobContext.round(
-                    100.0 * reports.stream().filter(trusted -> trusted).count() / Math.max(expected, reports.size()));
-        });
+        return period(device)
+                .filter(period -> !readModel.isPersonal(device.id()))
+                .map(period -> {
+                    Collection<Boolean> reports = readings(device, window).stream()
+                            .collect(Collectors.toMap(
+                                    SensorReading::at,
+                                    reading -> reading.quality() == ReadingQuality.TRUSTED,
+                                    Boolean::logicalAnd))
+                            .values();
+                    long expected =
+                            Duration.between(window.from(), window.until()).dividedBy(period);
+                    return TwinJobContext.round(100.0
+                            * reports.stream().filter(trusted -> trusted).count()
+                            / Math.max(expected, reports.size()));
+                });
     }
 
     private List<SensorReading> readings(CityEntity device, ReadingWindow window) {

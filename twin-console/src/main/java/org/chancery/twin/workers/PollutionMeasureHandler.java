@@ -3,10 +3,10 @@ package org.chancery.twin.workers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.KnowledgeGraph;
 import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.DeviceCommand;
-import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.workers.DeviceCommandIssuer.DesiredSetting;
 
 /** Sends signed commands to a district's posts, one per job, so that each has its own record and receipt. */
@@ -30,18 +30,21 @@ record PollutionMeasureHandler(TwinReadModel readModel, KnowledgeGraph graph, De
                 .flatMap(post -> settingFor(context, post).stream())
                 .filter(setting -> commands.isNeeded(context, setting) || hasConflictingCommand(setting))
                 .toList();
-        List<DeviceCommand> issued = commands.issue(context, remaining.stream().limit(1).toList());
+        List<DeviceCommand> issued =
+                commands.issue(context, remaining.stream().limit(1).toList());
         Map<String, Object> variables = commands.recordResults(context, issued, continuing);
         variables.put("regime", context.requireText("tier"));
         variables.put("ordersLeft", (long) remaining.size() - issued.size());
         variables.put("post", issued.isEmpty() ? "" : issued.getFirst().device());
-        variables.put("outcome", issued.isEmpty() ? "" : issued.getFirst().stage().name());
+        variables.put(
+                "outcome", issued.isEmpty() ? "" : issued.getFirst().stage().name());
         return variables;
     }
 
     /** Returns the desired regime; empty if the model does not define the post's measure. */
     private Optional<DesiredSetting> settingFor(TwinJobContext context, String post) {
-        return readModel.now()
+        return readModel
+                .now()
                 .entity(post)
                 .flatMap(entity -> entity.value(CityVocabulary.MEASURE))
                 .map(measure -> context.text(measure.toString()))

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinReadModel;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinReadModel;
 
 /** A range {@code [from, until)} of the twin's time, with queries for its readings. */
 record ReadingWindow(Instant from, Instant until) {

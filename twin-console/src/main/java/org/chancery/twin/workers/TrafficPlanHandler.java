@@ -4,12 +4,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.DeviceCommand;
+import org.chancery.twin.KnowledgeGraph;
 import org.chancery.twin.TrafficForecastService;
 import org.chancery.twin.TrafficForecastService.Outcome;
 import org.chancery.twin.TrafficForecastService.Plan;
-import org.chancery.twin.KnowledgeGraph;
-import org.chancery.twin.DeviceCommand;
-import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.workers.DeviceCommandIssuer.DesiredSetting;
 
 /** Compares and applies traffic plans for a corridor. {@code NONE} is the normal state. */
@@ -48,7 +48,8 @@ record TrafficPlanHandler(KnowledgeGraph graph, TrafficForecastService forecasts
                 new HashMap<>(Map.of("forecast", "made", "effectWithout", TwinJobContext.round(baseline.corridor())));
         variables.put(
                 "tripsNone",
-                String.format(Locale.ROOT, "%.0f · %.0f · %.0f", baseline.corridor(), baseline.cross(), baseline.bus()));
+                String.format(
+                        Locale.ROOT, "%.0f · %.0f · %.0f", baseline.corridor(), baseline.cross(), baseline.bus()));
         for (Outcome outcome : outcomes.subList(1, outcomes.size())) {
             double gain = percentSaved(baseline.corridor(), outcome.corridor(), baseline);
             double rise = TwinJobContext.round(100 * outcome.cross() / baseline.cross() - 100);
@@ -56,9 +57,18 @@ record TrafficPlanHandler(KnowledgeGraph graph, TrafficForecastService forecasts
             variables.put("rise" + outcome.plan(), rise);
             variables.put(
                     "trips" + outcome.plan(),
-                    String.format(Locale.ROOT, TRIPS_FORMAT, outcome.corridor(), -gain, outcome.cross(), rise, outcome.bus()));
+                    String.format(
+                            Locale.ROOT,
+                            TRIPS_FORMAT,
+                            outcome.corridor(),
+                            -gain,
+                            outcome.cross(),
+                            rise,
+                            outcome.bus()));
             for (Outcome lesser : outcomes.subList(1, outcome.plan().ordinal())) {
-                variables.put("lead" + outcome.plan() + lesser.plan(), percentSaved(lesser.corridor(), outcome.corridor(), baseline));
+                variables.put(
+                        "lead" + outcome.plan() + lesser.plan(),
+                        percentSaved(lesser.corridor(), outcome.corridor(), baseline));
             }
         }
         return variables;
@@ -78,8 +88,8 @@ record TrafficPlanHandler(KnowledgeGraph graph, TrafficForecastService forecasts
         variables.put(
                 "signalsFailed",
                 issued.stream()
-                        .filter(command ->
-                                DeviceCommandIssuer.hasFailed(command) && command.attribute().equals(CityVocabulary.PROGRAMME))
+                        .filter(command -> DeviceCommandIssuer.hasFailed(command)
+                                && command.attribute().equals(CityVocabulary.PROGRAMME))
                         .count());
         return variables;
     }
@@ -90,7 +100,8 @@ record TrafficPlanHandler(KnowledgeGraph graph, TrafficForecastService forecasts
 
     /** Returns whether any device on the corridor may be out of its normal state, due to any case. */
     boolean hasActiveMeasures(TwinJobContext context) {
-        return !requiredSettings(context, graph.findAffected(context.subject()), Plan.NONE).isEmpty();
+        return !requiredSettings(context, graph.findAffected(context.subject()), Plan.NONE)
+                .isEmpty();
     }
 
     private List<DeviceCommand> switchTo(TwinJobContext context, Plan plan) {
@@ -101,10 +112,11 @@ record TrafficPlanHandler(KnowledgeGraph graph, TrafficForecastService forecasts
         return commands.issue(context, requiredSettings(context, affected, plan));
     }
 
-    private List<DesiredSetting> requiredSettings(TwinJobContext context, Map<String, List<String>> affected, Plan plan) {
+    private List<DesiredSetting> requiredSettings(
+            TwinJobContext context, Map<String, List<String>> affected, Plan plan) {
         return CONTROLS.stream()
-                .flatMap(control ->
-                        affected.getOrDefault(control.type(), List.of()).stream().map(device -> control.settingFor(device, plan)))
+                .flatMap(control -> affected.getOrDefault(control.type(), List.of()).stream()
+                        .map(device -> control.settingFor(device, plan)))
                 .filter(setting -> commands.isNeeded(context, setting))
                 .toList();
     }

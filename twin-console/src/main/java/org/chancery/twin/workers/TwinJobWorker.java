@@ -65,7 +65,8 @@ public final class TwinJobWorker implements AutoCloseable {
     public TwinJobWorker(Engine engine, TwinJournal journal, List<TwinJobHandler> handlers) {
         this.cityCases = engine.city().cityCases();
         this.journal = journal;
-        this.handlers = handlers.stream().collect(Collectors.toUnmodifiableMap(TwinJobHandler::topic, handler -> handler));
+        this.handlers =
+                handlers.stream().collect(Collectors.toUnmodifiableMap(TwinJobHandler::topic, handler -> handler));
         this.subscription = engine.onChange(wakeSignal::release);
         engineExecutor.execute(this::run);
     }
@@ -90,7 +91,8 @@ public final class TwinJobWorker implements AutoCloseable {
             // Copied before fetching: the result may include a job whose lock expired but which has since finished.
             Set<String> busy = Set.copyOf(inFlight);
             int capacity = closed ? 0 : MAX_CONCURRENT_JOBS - busy.size();
-            for (Job job : capacity > 0 ? cityCases.fetchAndLock(topicNames, LOCK_DURATION, capacity) : List.<Job>of()) {
+            for (Job job :
+                    capacity > 0 ? cityCases.fetchAndLock(topicNames, LOCK_DURATION, capacity) : List.<Job>of()) {
                 if (!busy.contains(job.id()) && inFlight.add(job.id())) {
                     engineExecutor.execute(() -> process(job));
                 }
@@ -143,7 +145,10 @@ public final class TwinJobWorker implements AutoCloseable {
         LOG.warn("The twin failed to execute {} of case {}", job.element(), job.caseNumber(), failure);
         try {
             cityCases.fail(
-                    job, failure instanceof EngineException engineError ? engineError.code() : String.valueOf(failure.getMessage()));
+                    job,
+                    failure instanceof EngineException engineError
+                            ? engineError.code()
+                            : String.valueOf(failure.getMessage()));
         } catch (EngineException e) {
             LOG.debug("The next leader will retry the job", e);
         }

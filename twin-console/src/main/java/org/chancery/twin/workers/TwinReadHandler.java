@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.Job;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinReadModel;
+import org.chancery.twin.CityState;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityState;
+import org.chancery.twin.TwinReadModel;
 
 /**
  * Reads twin data for a case step whose model states a purpose. This is the only way that personal readings leave the
@@ -46,13 +46,15 @@ public record TwinReadHandler(Supplier<TwinReadModel> currentReadModel) implemen
             if (name.isEmpty()) {
                 continue;
             }
-            SensorReading reading = reported.getOrDefault(name, reported.get(name.replaceFirst(QUALITY_SUFFIX + "$", "")));
+            SensorReading reading =
+                    reported.getOrDefault(name, reported.get(name.replaceFirst(QUALITY_SUFFIX + "$", "")));
             Optional<Object> result = Optional.ofNullable(reading)
                     .flatMap(it -> name.equals(it.attribute()) ? trustedValue(it) : latestQuality(it, readModel));
             variables.put(
                     name,
                     reading != null && readModel.isPersonal(job.entity())
-                            ? new CityCaseService.PersonalValue(result.map(TwinReadHandler::format).orElse(""))
+                            ? new CityCaseService.PersonalValue(
+                                    result.map(TwinReadHandler::format).orElse(""))
                             : result.or(() -> entity.flatMap(it -> staticValue(it, name)))
                                     .orElse(null));
         }
@@ -65,7 +67,9 @@ public record TwinReadHandler(Supplier<TwinReadModel> currentReadModel) implemen
 
     /** Returns the latest quality from the history, which also has rejected readings. Empty for an erased reading. */
     private static Optional<Object> latestQuality(SensorReading visible, TwinReadModel readModel) {
-        return readModel.readings(visible.device(), visible.attribute(), visible.at(), Instant.MAX, MAX_REJECTED).stream()
+        return readModel
+                .readings(visible.device(), visible.attribute(), visible.at(), Instant.MAX, MAX_REJECTED)
+                .stream()
                 .max(Comparator.comparingLong(SensorReading::sequence))
                 .filter(latest -> latest.value() instanceof Double || latest.value() instanceof String)
                 .map(latest -> latest.quality().name());

@@ -18,9 +18,9 @@ import java.util.function.Function;
 import org.chancery.console.FakeShardRegistry;
 import org.chancery.console.security.AccountStore;
 import org.chancery.console.security.DemoAccounts;
+import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.security.LoginThrottle;
 import org.chancery.console.security.PasswordAuthenticationProvider;
-import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
@@ -28,8 +28,8 @@ import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.TreeHead;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,7 +79,11 @@ class AnonymousRateLimitInterceptorTest {
                         new DateTimeFormats(ZoneOffset.UTC)));
         context.registerBean(AnonymousRateLimiter.class, () -> new AnonymousRateLimiter(3, 6, clock));
         new AnnotatedBeanDefinitionReader(context)
-                .register(Web.class, CaseController.class, ApiExceptionHandler.class, AnonymousRateLimitInterceptor.class);
+                .register(
+                        Web.class,
+                        CaseController.class,
+                        ApiExceptionHandler.class,
+                        AnonymousRateLimitInterceptor.class);
         context.refresh();
         web = webAppContextSetup(context).build();
     }
@@ -170,7 +174,8 @@ class AnonymousRateLimitInterceptorTest {
         }
         AccountStore accounts = new AccountStore(data);
         DemoAccounts.createMissing(accounts, ENCODER);
-        PasswordAuthenticationProvider check = new PasswordAuthenticationProvider(accounts, ENCODER, new LoginThrottle(clock), true);
+        PasswordAuthenticationProvider check =
+                new PasswordAuthenticationProvider(accounts, ENCODER, new LoginThrottle(clock), true);
         SecurityContextHolder.getContext()
                 .setAuthentication(
                         check.authenticate(new UsernamePasswordAuthenticationToken("founder", DemoAccounts.PASSWORD)));

@@ -21,9 +21,9 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.http.HttpHeaders;
@@ -37,7 +37,8 @@ class ApiExceptionHandlerTest {
 
     private final Ledger ledger = stub(Ledger.class, "head", new TreeHead(9, new Hash(new byte[Hash.LENGTH])));
     private final Engine engine = stub(Engine.class, "ledger", ledger);
-    private final MessageBundles texts = new MessageBundles(List.of("org.chancery.console.messages", "org.chancery.engine.messages"));
+    private final MessageBundles texts =
+            new MessageBundles(List.of("org.chancery.console.messages", "org.chancery.engine.messages"));
 
     @TempDir
     static Path noAccounts;

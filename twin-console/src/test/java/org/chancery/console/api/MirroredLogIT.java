@@ -20,12 +20,12 @@ import org.apache.catalina.startup.Tomcat;
 import org.chancery.console.FakeShardRegistry;
 import org.chancery.engine.Engine;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
@@ -126,7 +126,8 @@ class MirroredLogIT {
         GenericWebApplicationContext web = new GenericWebApplicationContext();
         web.registerBean(
                 PublicLogController.class,
-                () -> new PublicLogController(engine, FakeShardRegistry.only(engine), new LogKeyFile(temp.resolve("data/log.vkey"))));
+                () -> new PublicLogController(
+                        engine, FakeShardRegistry.only(engine), new LogKeyFile(temp.resolve("data/log.vkey"))));
         tomcat = new Tomcat();
         tomcat.setBaseDir(temp.resolve("tomcat").toString());
         tomcat.setPort(0);
@@ -205,14 +206,19 @@ class MirroredLogIT {
 
     @Test
     void anotherRootIsRejectedWhoeverSignedIt() throws Exception {
-        assertFreshMirrorRejects("checkpoint: invalid signature for key", alteringLine(3, line -> "A".repeat(43) + "="));
+        assertFreshMirrorRejects(
+                "checkpoint: invalid signature for key", alteringLine(3, line -> "A".repeat(43) + "="));
         LogSigningKeys key = LogSigningKeys.open(temp.resolve("data/voter-1/keys/log.p12"), ORIGIN);
         Checkpoint other;
         try (LogStore small = LogStore.open(temp.resolve("small"))) {
             small.append(new UUID(0, 0), 1, 0, new byte[] {1}, new byte[0]);
             other = key.sign(new TreeHead(LEAVES, small.head().root()), NOW);
         }
-        assertRejected("the entries do not lead to the signed root", NO_WITNESSES, temp.resolve("signed"), servingCheckpoint(other));
+        assertRejected(
+                "the entries do not lead to the signed root",
+                NO_WITNESSES,
+                temp.resolve("signed"),
+                servingCheckpoint(other));
     }
 
     @Test
@@ -225,7 +231,9 @@ class MirroredLogIT {
                 char wrong = original.note().charAt(at) == 'A' ? 'B' : 'A';
                 return with(
                         original,
-                        original.note().substring(0, at) + wrong + original.note().substring(at + 1));
+                        original.note().substring(0, at)
+                                + wrong
+                                + original.note().substring(at + 1));
             }
         });
     }
@@ -240,23 +248,28 @@ class MirroredLogIT {
         LogSigningKeys key = LogSigningKeys.open(temp.resolve("data/voter-1/keys/log.p12"), ORIGIN);
         try (LogStore other = LogStore.open(temp.resolve("other"))) {
             Checkpoint older = key.sign(other.head(), NOW);
-            assertRejected("the log went back", NO_WITNESSES, onlyCheckpoint(previous, "back"), servingCheckpoint(older));
+            assertRejected(
+                    "the log went back", NO_WITNESSES, onlyCheckpoint(previous, "back"), servingCheckpoint(older));
             long size = awaitGrowthBeyond(previous);
             for (long i = other.head().size(); i < size; i++) {
                 other.appendCopy(new UUID(7, i), 1, new byte[] {'x'}, new byte[0]);
             }
             Checkpoint split = key.sign(other.head(), NOW);
-            assertRejected("consistency", NO_WITNESSES, onlyCheckpoint(previous, "split"), new TamperingLedgerProxy.Tampering() {
-                @Override
-                public byte[] tile(int level, long index, int width, byte[] original) {
-                    return other.tile(level, index, width);
-                }
+            assertRejected(
+                    "consistency",
+                    NO_WITNESSES,
+                    onlyCheckpoint(previous, "split"),
+                    new TamperingLedgerProxy.Tampering() {
+                        @Override
+                        public byte[] tile(int level, long index, int width, byte[] original) {
+                            return other.tile(level, index, width);
+                        }
 
-                @Override
-                public Checkpoint published(Checkpoint original) {
-                    return split;
-                }
-            });
+                        @Override
+                        public Checkpoint published(Checkpoint original) {
+                            return split;
+                        }
+                    });
         }
     }
 
@@ -311,11 +324,13 @@ class MirroredLogIT {
                 .toList();
     }
 
-    private static void assertFreshMirrorRejects(String reason, TamperingLedgerProxy.Tampering tampering) throws Exception {
+    private static void assertFreshMirrorRejects(String reason, TamperingLedgerProxy.Tampering tampering)
+            throws Exception {
         assertRejected(reason, witnesses(), temp.resolve("lied-to-" + UUID.randomUUID()), tampering);
     }
 
-    private static void assertRejected(String reason, List<String> witnesses, Path directory, TamperingLedgerProxy.Tampering tampering)
+    private static void assertRejected(
+            String reason, List<String> witnesses, Path directory, TamperingLedgerProxy.Tampering tampering)
             throws Exception {
         server.setTampering(tampering);
         GoMirrorClient.Outcome outcome = mirror(directory, witnesses);

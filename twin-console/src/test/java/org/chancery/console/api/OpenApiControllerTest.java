@@ -30,7 +30,8 @@ class OpenApiControllerTest {
             controllers.scan("org.chancery.console");
             context.registerBean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class);
             context.refresh();
-            document = new JsonMapper().readTree(context.getBean(OpenApiController.class).document());
+            document = new JsonMapper()
+                    .readTree(context.getBean(OpenApiController.class).document());
         }
     }
 

@@ -45,7 +45,8 @@ final class TamperingLedgerProxy implements InvocationHandler {
         try {
             Object original = method.invoke(delegate, arguments);
             return switch (method.getName()) {
-                case "tile" -> tampering.tile((int) arguments[0], (long) arguments[1], (int) arguments[2], (byte[]) original);
+                case "tile" ->
+                    tampering.tile((int) arguments[0], (long) arguments[1], (int) arguments[2], (byte[]) original);
                 case "entries" -> tampering.entries((long) arguments[0], (int) arguments[1], (byte[]) original);
                 case "publishedCheckpoint" -> tampering.published((Checkpoint) original);
                 default -> original;

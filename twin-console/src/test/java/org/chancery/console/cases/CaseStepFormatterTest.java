@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelService;
@@ -38,7 +38,8 @@ class CaseStepFormatterTest {
     /** A withheld rule differs from no rule: a department is not shown a row that would reveal a withheld fact. */
     @Test
     void ruleThatIsWithheldIsNotSaidToBeNone() {
-        CaseService.Step withheld = step("decision", Map.of("decision", Map.of("key", "est-completeness", "model", "sha")));
+        CaseService.Step withheld =
+                step("decision", Map.of("decision", Map.of("key", "est-completeness", "model", "sha")));
         CaseService.Step none = step(
                 "decision", Map.of("decision", Map.of("key", "est-completeness", "model", "sha", "rules", List.of())));
         assertThat(formatter(Locale.ENGLISH).format(withheld))
@@ -65,7 +66,8 @@ class CaseStepFormatterTest {
     @Test
     void messageIsReportedAndLeadsToTheOtherSidesRecord() {
         CaseService.Step received = step("message-received", Map.of("name", "moved", "shard", "east", "entry", 12));
-        CaseService.Step returned = step("message-returned", Map.of("name", "moved", "shard", "east", "reason", "ended"));
+        CaseService.Step returned =
+                step("message-returned", Map.of("name", "moved", "shard", "east", "reason", "ended"));
 
         assertThat(formatter(Locale.ENGLISH).format(received)).isEqualTo("Message received from another case: moved");
         assertThat(formatter(Locale.SIMPLIFIED_CHINESE).format(returned)).isEqualTo("消息被退回：moved（对方办件已办结）");
@@ -91,7 +93,8 @@ class CaseStepFormatterTest {
 
     /** Returns a stub engine with one decision model and no texts. */
     private static Engine engine() {
-        ModelService models = stub(ModelService.class, Map.of("texts", Map.of(), "findByHash", Optional.of(decision())));
+        ModelService models =
+                stub(ModelService.class, Map.of("texts", Map.of(), "findByHash", Optional.of(decision())));
         return stub(Engine.class, Map.of("models", models));
     }
 

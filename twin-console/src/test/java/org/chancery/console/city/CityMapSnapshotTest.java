@@ -18,12 +18,12 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineException;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
+import org.chancery.twin.DigitalTwin;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.TwinFixture;
-import org.chancery.twin.DigitalTwin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,8 @@ class CityMapSnapshotTest {
                 DigitalTwin.class.getClassLoader(),
                 new Class<?>[] {DigitalTwin.class},
                 (it, mirror, given) -> twin.readModel((Actor) given[0]));
-        snapshots = new CityMapSnapshotCache(new StaticListableBeanFactory(Map.of("twin", stub)).getBeanProvider(DigitalTwin.class), CLOCK);
+        snapshots = new CityMapSnapshotCache(
+                new StaticListableBeanFactory(Map.of("twin", stub)).getBeanProvider(DigitalTwin.class), CLOCK);
     }
 
     @AfterEach
@@ -65,15 +66,25 @@ class CityMapSnapshotTest {
     @Test
     void roadConditionFollowsTrustedRecentDetectors() {
         List<CityEntity> three = Stream.of("honest", "spoofed", "gone")
-                .map(name -> device(CityVocabulary.DETECTOR, name).withRelationship(CityVocabulary.OBSERVES, List.of(ROAD.id())))
+                .map(name -> device(CityVocabulary.DETECTOR, name)
+                        .withRelationship(CityVocabulary.OBSERVES, List.of(ROAD.id())))
                 .toList();
         twin.describe(Stream.concat(Stream.of(ROAD), three.stream()).toList());
         twin.append(
                 new SensorReading(three.get(0).id(), CityVocabulary.OCCUPANCY, NOW, 8.0, 1, ReadingQuality.TRUSTED),
-                new SensorReading(three.get(1).id(), CityVocabulary.OCCUPANCY, NOW, 99.0, 1, ReadingQuality.NEIGHBOURS_DISAGREE),
-                new SensorReading(three.get(2).id(), CityVocabulary.OCCUPANCY, NOW.minusSeconds(181), 99.0, 1, ReadingQuality.TRUSTED));
+                new SensorReading(
+                        three.get(1).id(), CityVocabulary.OCCUPANCY, NOW, 99.0, 1, ReadingQuality.NEIGHBOURS_DISAGREE),
+                new SensorReading(
+                        three.get(2).id(),
+                        CityVocabulary.OCCUPANCY,
+                        NOW.minusSeconds(181),
+                        99.0,
+                        1,
+                        ReadingQuality.TRUSTED));
 
-        assertThat(three).map(one -> grade(one, NOW)).containsExactly(ConditionGrade.LOW, ConditionGrade.DOUBTED, ConditionGrade.SILENT);
+        assertThat(three)
+                .map(one -> grade(one, NOW))
+                .containsExactly(ConditionGrade.LOW, ConditionGrade.DOUBTED, ConditionGrade.SILENT);
         assertThat(grade(ROAD, NOW)).isEqualTo(ConditionGrade.LOW);
         assertThat(grade(ROAD, NOW.plusSeconds(181))).isEqualTo(ConditionGrade.SILENT);
     }
@@ -83,8 +94,22 @@ class CityMapSnapshotTest {
         CityEntity signal = device(CityVocabulary.SIGNAL, "s");
         twin.describe(List.of(signal));
         twin.append(
-                new SensorReading(signal.id(), CityVocabulary.PROGRAMME, NOW.minusSeconds(1), "normal", 1, ReadingQuality.TRUSTED),
-                new DeviceCommand("o", "CTT-1", signal.id(), CityVocabulary.PROGRAMME, "peak", DeviceCommand.Stage.NOT_APPLIED, NOW, "refused"));
+                new SensorReading(
+                        signal.id(),
+                        CityVocabulary.PROGRAMME,
+                        NOW.minusSeconds(1),
+                        "normal",
+                        1,
+                        ReadingQuality.TRUSTED),
+                new DeviceCommand(
+                        "o",
+                        "CTT-1",
+                        signal.id(),
+                        CityVocabulary.PROGRAMME,
+                        "peak",
+                        DeviceCommand.Stage.NOT_APPLIED,
+                        NOW,
+                        "refused"));
         assertThat(grade(signal, NOW)).isEqualTo(ConditionGrade.HIGHEST);
 
         twin.append(new SensorReading(signal.id(), CityVocabulary.PROGRAMME, NOW, "peak", 2, ReadingQuality.TRUSTED));
@@ -94,7 +119,8 @@ class CityMapSnapshotTest {
     @Test
     void districtConditionAndTotalsUseTrustedReadings() {
         CityEntity district = CityEntity.of(CityVocabulary.DISTRICT, "d");
-        CityEntity station = device(CityVocabulary.AIR_STATION, "a").withRelationship(CityVocabulary.IN_DISTRICT, List.of(district.id()));
+        CityEntity station = device(CityVocabulary.AIR_STATION, "a")
+                .withRelationship(CityVocabulary.IN_DISTRICT, List.of(district.id()));
         List<CityEntity> meters = Stream.of("sound", "stuck", "silent")
                 .map(name -> device(CityVocabulary.METER, name))
                 .toList();
@@ -106,7 +132,9 @@ class CityMapSnapshotTest {
                 new SensorReading(meters.get(1).id(), CityVocabulary.POWER, NOW, 99.0, 1, ReadingQuality.STUCK));
         CityMapSnapshot.Totals totals = snapshot(NOW).totals();
 
-        assertThat(snapshot(NOW).inLayer(MapLayer.AIR)).map(MapFeature::grade).containsExactly(ConditionGrade.HIGHEST, ConditionGrade.HIGHEST);
+        assertThat(snapshot(NOW).inLayer(MapLayer.AIR))
+                .map(MapFeature::grade)
+                .containsExactly(ConditionGrade.HIGHEST, ConditionGrade.HIGHEST);
         assertThat(totals.air().map(MapFeature::id)).contains(district.id());
         assertThat(totals.power()).hasValue(12);
         assertThat(List.of(totals.devices(), totals.silent(), totals.suspect())).containsExactly(4L, 1L, 1L);
@@ -159,7 +187,9 @@ class CityMapSnapshotTest {
     }
 
     private static CityEntity device(String type, String name) {
-        return CityEntity.of(type, name).withProperty(CityVocabulary.PERIOD, 60).withLocation(GEOMETRY.createPoint(new Coordinate(113, 28)));
+        return CityEntity.of(type, name)
+                .withProperty(CityVocabulary.PERIOD, 60)
+                .withLocation(GEOMETRY.createPoint(new Coordinate(113, 28)));
     }
 
     private CityMapSnapshot snapshot(Instant moment) {

@@ -14,8 +14,8 @@ import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.rules.TestCalendar;
 import org.chancery.testkit.Requires;
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 class ServiceManualTest {
 
     private static final MessageBundles TEXTS = new MessageBundles(List.of("org.chancery.console.messages"));
-    private static final ModelFiles REGISTRATION =
-            ModelFiles.read(BusinessRegistrationBundle.bundle(TestCalendar.legalClock()).resources());
+    private static final ModelFiles REGISTRATION = ModelFiles.read(
+            BusinessRegistrationBundle.bundle(TestCalendar.legalClock()).resources());
     private static final ModelRevisionRef VERSION = new ModelRevisionRef.DeployedVersion("est", 3);
     private static final ModelRevisionRef DRAFT = new ModelRevisionRef.DraftRevision("d1", 12);
 
@@ -62,12 +62,14 @@ class ServiceManualTest {
 
         assertThat(parts)
                 .isNotEmpty()
-                .allSatisfy(part -> assertThat(
-                                DiagramLabelLayout.FONT_SIZE * DiagramPage.WIDTH / part.viewport().getWidth())
+                .allSatisfy(part -> assertThat(DiagramLabelLayout.FONT_SIZE
+                                * DiagramPage.WIDTH
+                                / part.viewport().getWidth())
                         .isGreaterThan(6.4));
         assertThat(sheets.getFirst().primitives())
                 .filteredOn(GraphicPrimitive.Label.class::isInstance)
-                .allMatch(name -> parts.stream().anyMatch(part -> part.viewport().contains(name.bounds())));
+                .allMatch(
+                        name -> parts.stream().anyMatch(part -> part.viewport().contains(name.bounds())));
     }
 
     @Test
@@ -83,14 +85,16 @@ class ServiceManualTest {
 
         List<String> chinese = pages(manual(DRAFT, REGISTRATION, MessageBundles.CHINESE), "est-zh.pdf");
         assertThat(chinese)
-                .allSatisfy(page ->
-                        assertThat(page).contains("草案，尚未生效", REGISTRATION.hash()).doesNotContain(String.valueOf(ManualPdfRenderer.MISSING_GLYPH)));
+                .allSatisfy(page -> assertThat(page)
+                        .contains("草案，尚未生效", REGISTRATION.hash())
+                        .doesNotContain(String.valueOf(ManualPdfRenderer.MISSING_GLYPH)));
         assertThat(chinese.getFirst()).contains("《市场主体登记管理条例》第十九条");
     }
 
     @Test
     void withoutAFontForChineseThereIsNoPdfFullOfGaps() {
-        assertThatThrownBy(() -> ManualPdfRenderer.render(manual(VERSION, REGISTRATION, MessageBundles.CHINESE), List.of(Path.of("pom.xml"))))
+        assertThatThrownBy(() -> ManualPdfRenderer.render(
+                        manual(VERSION, REGISTRATION, MessageBundles.CHINESE), List.of(Path.of("pom.xml"))))
                 .hasMessageEndingWith("NO_FONT");
     }
 

@@ -50,7 +50,8 @@ class ElementNameTranslationsTest {
     @Test
     void processWithoutTextsGetsNone() {
         ModelFiles bare = ModelFiles.of(FILES.filterBySuffix(".bpmn"));
-        assertThat(new ElementNameTranslations(bare, "p.bpmn", Locale.ENGLISH).apply(new Names(Map.of("a", "A"), Map.of())))
+        assertThat(new ElementNameTranslations(bare, "p.bpmn", Locale.ENGLISH)
+                        .apply(new Names(Map.of("a", "A"), Map.of())))
                 .isEmpty();
     }
 }

@@ -28,7 +28,8 @@ class PropertiesDocumentTest {
     @Test
     void allThatIsNotChangedStaysAsItIsWritten() {
         assertThat(new PropertiesDocument(FILE).apply(Map.of())).isEqualTo(FILE);
-        assertThat(new PropertiesDocument(FILE).apply(Map.of("field.a", "Other"))).isEqualTo(FILE.replace("=A", "=Other"));
+        assertThat(new PropertiesDocument(FILE).apply(Map.of("field.a", "Other")))
+                .isEqualTo(FILE.replace("=A", "=Other"));
         assertThat(new PropertiesDocument("a=1\r\nb=2").apply(Map.of("c", "3"))).isEqualTo("a=1\r\nb=2\r\nc=3\r\n");
     }
 

@@ -20,8 +20,10 @@ class EffectDirectionTest {
         "trusted, 0, 0, UNCHANGED",
         "noise, 70, 50, OTHER"
     })
-    void worseResultIsReportedRegardlessOfTheForecast(String what, double before, double after, EffectDirection change) {
-        assertThat(EffectDirection.of(new Effect("", "", "", what, before, after, Optional.of(9_999.0), Instant.EPOCH, 0)))
+    void worseResultIsReportedRegardlessOfTheForecast(
+            String what, double before, double after, EffectDirection change) {
+        assertThat(EffectDirection.of(
+                        new Effect("", "", "", what, before, after, Optional.of(9_999.0), Instant.EPOCH, 0)))
                 .isEqualTo(change);
     }
 }

@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.chancery.console.eventlog.EventLogExport.Format;
 import org.chancery.engine.CaseHistory;
-import org.chancery.engine.CaseHistory.EventType;
-import org.chancery.engine.CaseHistory.Event;
-import org.chancery.engine.CaseHistory.Kind;
-import org.chancery.engine.CaseHistory.DecisionEvaluation;
-import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.CaseHistory.ActivityRun;
+import org.chancery.engine.CaseHistory.DecisionEvaluation;
+import org.chancery.engine.CaseHistory.Event;
+import org.chancery.engine.CaseHistory.EventType;
+import org.chancery.engine.CaseHistory.Kind;
+import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.CaseService.Status;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,7 +89,11 @@ class EventLogExportTest {
 
     private static CaseHistory history(String pseudonym, String shard) {
         List<ActivityRun> instances = List.of(
-                activityInstance("decide", Kind.AUTOMATIC, List.of(), List.of(new DecisionEvaluation("complete", "dmn", List.of("row-1")))),
+                activityInstance(
+                        "decide",
+                        Kind.AUTOMATIC,
+                        List.of(),
+                        List.of(new DecisionEvaluation("complete", "dmn", List.of("row-1")))),
                 activityInstance("check", Kind.TASK, List.of("amr"), List.of()),
                 activityInstance("watch", Kind.TASK, List.of("fire"), List.of()));
         List<Event> events = List.of(
@@ -105,7 +109,8 @@ class EventLogExportTest {
                 pseudonym, shard, Status.GRANTED, MONDAY, events.getLast().at(), instances, events, Set.of());
     }
 
-    private static ActivityRun activityInstance(String element, Kind kind, List<String> departments, List<DecisionEvaluation> rulings) {
+    private static ActivityRun activityInstance(
+            String element, Kind kind, List<String> departments, List<DecisionEvaluation> rulings) {
         Step step = new Step(element, "", kind, departments, Optional.empty());
         return new ActivityRun(step, 1, MONDAY, Duration.ZERO, Duration.ZERO, true, false, rulings);
     }

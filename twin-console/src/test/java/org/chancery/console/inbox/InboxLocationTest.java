@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.InboxService.Condition;
 import org.chancery.engine.InboxService.Filter;
+import org.chancery.engine.InboxService.Scope;
 import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.InboxService.Urgency;
-import org.chancery.engine.InboxService.Scope;
 import org.junit.jupiter.api.Test;
 
 class InboxLocationTest {
@@ -49,7 +49,8 @@ class InboxLocationTest {
     void selectionOutlastsPagesAndOrdersButNoOtherFilter() {
         InboxLocation selected = InboxLocation.DEFAULT.withSelection(TaskSelection.ALL.with("a", false));
 
-        assertThat(selected.withPage(2).selection().countAmong(Set.of("a", "b", "c"))).isEqualTo(2);
+        assertThat(selected.withPage(2).selection().countAmong(Set.of("a", "b", "c")))
+                .isEqualTo(2);
         assertThat(selected.withFilter(selected.filter(), new Sort(Sort.By.TITLE, "", false))
                         .selection())
                 .isEqualTo(selected.selection());

@@ -4,18 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
-import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
+import org.chancery.ledger.Hash;
+import org.chancery.ledger.TreeHead;
 import org.junit.jupiter.api.Test;
 
 /** Findings from several witnesses appear once on the ledger page, as either agreed or disputed. */
 class MergedFindingsTest {
 
-    private static final ConformanceFinding SKIPPED = new ConformanceFinding.Deviation("c", 5, "Approve", "it was skipped");
+    private static final ConformanceFinding SKIPPED =
+            new ConformanceFinding.Deviation("c", 5, "Approve", "it was skipped");
     private static final ConformanceFinding WITHHELD = new ConformanceFinding.Unchecked(7, "a fact is withheld");
-    private static final ConformanceFinding LATE = new ConformanceFinding.Deviation("c", 12, "", "it came after the end");
+    private static final ConformanceFinding LATE =
+            new ConformanceFinding.Deviation("c", 12, "", "it came after the end");
 
     private static ConformanceStatement statement(String witness, long size, ConformanceFinding... findings) {
         return new ConformanceStatement(
@@ -29,16 +31,16 @@ class MergedFindingsTest {
 
     @Test
     void commonFindingIsListedOnce() {
-        MergedFindings merged =
-                MergedFindings.of(List.of(statement("one", 10, SKIPPED, WITHHELD), statement("two", 10, SKIPPED, WITHHELD)));
+        MergedFindings merged = MergedFindings.of(
+                List.of(statement("one", 10, SKIPPED, WITHHELD), statement("two", 10, SKIPPED, WITHHELD)));
         assertThat(merged.agreed()).containsExactly(SKIPPED, WITHHELD);
         assertThat(merged.disputed()).isEmpty();
     }
 
     @Test
     void disputedFindingIsListedSeparatelyWithBothWitnesses() {
-        MergedFindings merged = MergedFindings.of(
-                List.of(statement("one", 10), statement("court", 10, SKIPPED, WITHHELD), statement("audit", 10, WITHHELD)));
+        MergedFindings merged = MergedFindings.of(List.of(
+                statement("one", 10), statement("court", 10, SKIPPED, WITHHELD), statement("audit", 10, WITHHELD)));
         assertThat(merged.agreed()).isEmpty();
         assertThat(merged.disputed())
                 .containsExactly(
@@ -48,7 +50,8 @@ class MergedFindingsTest {
 
     @Test
     void laggingWitnessDoesNotDisagree() {
-        MergedFindings merged = MergedFindings.of(List.of(statement("one", 12, SKIPPED), statement("two", 13, SKIPPED, LATE)));
+        MergedFindings merged =
+                MergedFindings.of(List.of(statement("one", 12, SKIPPED), statement("two", 13, SKIPPED, LATE)));
         assertThat(merged.agreed()).containsExactly(SKIPPED, LATE);
         assertThat(merged.disputed()).isEmpty();
     }

@@ -38,10 +38,12 @@ class MailChannelTest {
 
     private static final String NUMBER = "EST-20261123-7F3K2Q";
     static final NotificationFormatter FORMATTER = new NotificationFormatter(
-            new MessageBundles(List.of("org.chancery.console.messages")), new DateTimeFormats(ZoneId.of("Asia/Shanghai")));
+            new MessageBundles(List.of("org.chancery.console.messages")),
+            new DateTimeFormats(ZoneId.of("Asia/Shanghai")));
 
-    private final GreenMail server = new GreenMail(
-            new ServerSetup[] {withStartupTimeout(ServerSetup.SMTP.dynamicPort()), withStartupTimeout(ServerSetup.SMTPS.dynamicPort())});
+    private final GreenMail server = new GreenMail(new ServerSetup[] {
+        withStartupTimeout(ServerSetup.SMTP.dynamicPort()), withStartupTimeout(ServerSetup.SMTPS.dynamicPort())
+    });
 
     private static ServerSetup withStartupTimeout(ServerSetup setup) {
         setup.setServerStartupTimeout(60_000);

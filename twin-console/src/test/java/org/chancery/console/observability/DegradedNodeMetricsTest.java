@@ -21,11 +21,11 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.IntegrityService;
 import org.chancery.engine.IntegrityService.PeerComparison;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.WitnessStatus;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
+import org.chancery.ledger.WitnessStatus;
 import org.junit.jupiter.api.Test;
 
 /** Tests the metrics that are 0 on a healthy node, using a node that reports problems. */

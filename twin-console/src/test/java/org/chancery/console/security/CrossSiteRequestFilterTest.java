@@ -15,7 +15,8 @@ class CrossSiteRequestFilterTest {
     private static final String TASK = "/engine-rest/task/t1/complete";
     private static final String DEPLOYMENT = "/engine-rest/deployment/create";
 
-    private final CrossSiteRequestFilter filter = new CrossSiteRequestFilter(new MessageBundles(List.of("org.chancery.console.messages")));
+    private final CrossSiteRequestFilter filter =
+            new CrossSiteRequestFilter(new MessageBundles(List.of("org.chancery.console.messages")));
 
     @Test
     void programsAndTheConsoleItselfPass() throws Exception {
@@ -40,7 +41,8 @@ class CrossSiteRequestFilterTest {
                     .as(origin)
                     .isEqualTo(403);
         }
-        MockHttpServletResponse response = runFilter(with(request("GET", "/api/cases/1"), "Sec-Fetch-Site", "cross-site"));
+        MockHttpServletResponse response =
+                runFilter(with(request("GET", "/api/cases/1"), "Sec-Fetch-Site", "cross-site"));
         assertThat(response.getStatus()).isEqualTo(403);
         assertThat(response.getContentAsString()).contains("cross-site").contains("\"foreign\"");
         assertThat(response.getContentType()).startsWith("application/problem+json");

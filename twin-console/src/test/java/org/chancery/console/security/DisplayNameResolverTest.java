@@ -55,7 +55,11 @@ class DisplayNameResolverTest {
         assertThat(accounts.eraseNames("p-1"::equals)).isEqualTo(1);
         assertThat(Files.readString(file)).contains("amina", "p-1", "Bolat").doesNotContain("Amina", "阿米娜\"}");
         assertThat(accounts.findByPersonId("p-1").orElseThrow().names()).isEmpty();
-        assertThat(new AccountStore(directory).findByUsername("bolat").orElseThrow().names()).hasSize(2);
+        assertThat(new AccountStore(directory)
+                        .findByUsername("bolat")
+                        .orElseThrow()
+                        .names())
+                .hasSize(2);
         assertThat(accounts.eraseNames("p-1"::equals)).isZero();
     }
 }

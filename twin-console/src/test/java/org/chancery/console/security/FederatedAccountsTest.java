@@ -42,11 +42,14 @@ class FederatedAccountsTest {
     void nothingIsGrantedThatTheSettingsDoNotSay() {
         assertThat(federatedAccounts().toAccount("s", clerkOf("/amr"))).isEmpty();
         FederatedAccounts federated = federatedAccounts(CLERK, AMR, TAX, AUDIT);
-        UserAccount clerk = federated.toAccount("s", clerkOf("/amr", "amr-worker")).orElseThrow();
+        UserAccount clerk =
+                federated.toAccount("s", clerkOf("/amr", "amr-worker")).orElseThrow();
         assertThat(clerk.roles()).containsExactly(Role.CLERK);
         assertThat(clerk.groups()).containsExactly("amr");
         assertThat(federated.toAccount("s", clerkOf())).as("of no organisation").isEmpty();
-        assertThat(federated.toAccount("s", clerkOf("/amr", "/tax"))).as("of two").isEmpty();
+        assertThat(federated.toAccount("s", clerkOf("/amr", "/tax")))
+                .as("of two")
+                .isEmpty();
         assertThat(federated.toAccount("s", Map.of("groups", List.of("/amr"))))
                 .as("without a role")
                 .isEmpty();
@@ -63,7 +66,8 @@ class FederatedAccountsTest {
     void fallbackGrantAppliesOnlyWithoutAnotherMatch() {
         FederatedAccounts federated = federatedAccounts(CLERK, AMR, CITIZENS);
         assertThat(federated.toAccount("s", Map.of()).orElseThrow().roles()).containsExactly(Role.APPLICANT);
-        assertThat(federated.toAccount("s", clerkOf("/amr")).orElseThrow().roles()).containsExactly(Role.CLERK);
+        assertThat(federated.toAccount("s", clerkOf("/amr")).orElseThrow().roles())
+                .containsExactly(Role.CLERK);
     }
 
     /** Cases belong to the pseudonym, so changing its derivation would detach users from their cases. */

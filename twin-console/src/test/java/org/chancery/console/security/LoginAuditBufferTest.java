@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
+import org.chancery.engine.LoginService.AuthMethod;
 import org.chancery.engine.LoginService.Entry;
 import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.Report;
-import org.chancery.engine.LoginService.AuthMethod;
 import org.junit.jupiter.api.Test;
 
 /** Tests the login audit under floods of anonymous requests and loss of quorum. */

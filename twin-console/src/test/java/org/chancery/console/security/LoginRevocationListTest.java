@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.chancery.engine.LoginService.AuthMethod;
 import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.PasskeyUse;
-import org.chancery.engine.LoginService.AuthMethod;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -55,7 +55,8 @@ class LoginRevocationListTest extends TwoNodeLoginFixture {
         MockHttpServletResponse response = new MockHttpServletResponse();
         second.logout(request, response, null);
         assertThat(ticket(response).getMaxAge()).isZero();
-        assertThat(response.getCookie(LoginTicketFilter.MARKER_COOKIE).getMaxAge()).isZero();
+        assertThat(response.getCookie(LoginTicketFilter.MARKER_COOKIE).getMaxAge())
+                .isZero();
         logoutDelivered.get(60, TimeUnit.SECONDS);
 
         assertThat(authenticatedUser(second, ticket)).isEmpty();
@@ -123,7 +124,8 @@ class LoginRevocationListTest extends TwoNodeLoginFixture {
         LoginTicketFilter partitioned = node("voter-1", accounts(liu), false);
         MockHttpSession stolen = new MockHttpSession();
         logInAt(partitioned, liu, stolen);
-        journal.recordLogout(sessions.get("voter-1").findByUser("p-liu").getFirst(), Outcome.ENDED); // as another node would
+        journal.recordLogout(
+                sessions.get("voter-1").findByUser("p-liu").getFirst(), Outcome.ENDED); // as another node would
         journal.flush(false);
 
         now = now.plusSeconds(61);
@@ -154,7 +156,11 @@ class LoginRevocationListTest extends TwoNodeLoginFixture {
         LoginTicketFilter first = node("voter-1", accounts(liu), false);
         MockHttpServletRequest request = new MockHttpServletRequest();
         MockHttpServletResponse response = new MockHttpServletResponse();
-        first.startLogin(new CurrentUser(liu, AuthMethod.PASSKEY), Optional.of(new PasskeyUse("lost", now, 1)), request, response);
+        first.startLogin(
+                new CurrentUser(liu, AuthMethod.PASSKEY),
+                Optional.of(new PasskeyUse("lost", now, 1)),
+                request,
+                response);
         MockHttpSession held = (MockHttpSession) request.getSession();
         Cookie byPassword = logInAt(first, liu, new MockHttpSession());
         LoginTicketFilter second = node("voter-2", accounts(liu), false);

@@ -68,33 +68,42 @@ class LoginTicketFilterTest extends TwoNodeLoginFixture {
     void ticketIsRejectedIfItsUserCouldNotSignInNow() throws Exception {
         UserAccount liu = liu("hash", false);
         Cookie ticket = logInAt(node("voter-1", accounts(liu), false), liu, new MockHttpSession());
-        assertThat(authenticatedUser(node("voter-2", accounts(liu), false), ticket)).contains("liu");
+        assertThat(authenticatedUser(node("voter-2", accounts(liu), false), ticket))
+                .contains("liu");
         assertThat(authenticatedUser(node("voter-2", accounts(liu("changed", false)), false), ticket))
                 .isEmpty();
-        assertThat(authenticatedUser(node("voter-2", accounts(), false), ticket)).isEmpty();
+        assertThat(authenticatedUser(node("voter-2", accounts(), false), ticket))
+                .isEmpty();
         assertThat(authenticatedUser(node("voter-2", accounts(liu("hash", true)), false), ticket))
                 .isEmpty();
-        Cookie forged = new Cookie(LoginTicketFilter.TICKET, Base64.getUrlEncoder().encodeToString(new byte[60]));
-        assertThat(authenticatedUser(node("voter-2", accounts(liu), false), forged)).isEmpty();
+        Cookie forged =
+                new Cookie(LoginTicketFilter.TICKET, Base64.getUrlEncoder().encodeToString(new byte[60]));
+        assertThat(authenticatedUser(node("voter-2", accounts(liu), false), forged))
+                .isEmpty();
         assertThat(authenticatedUser(node("voter-2", accounts(liu), false), new Cookie(LoginTicketFilter.TICKET, "!")))
                 .isEmpty();
 
         // an account without the demo flag, as in old files: its public password is valid only in the demo
         Cookie demo = logInAt(node("voter-1", accounts(liu), true), liu, new MockHttpSession());
-        assertThat(authenticatedUser(node("voter-2", accounts(liu), true), demo)).contains("liu");
-        assertThat(authenticatedUser(node("voter-2", accounts(liu), false), demo)).isEmpty();
+        assertThat(authenticatedUser(node("voter-2", accounts(liu), true), demo))
+                .contains("liu");
+        assertThat(authenticatedUser(node("voter-2", accounts(liu), false), demo))
+                .isEmpty();
     }
 
     @Test
     void guestIsKnownToANodeThatNeverSawThemUntilTheGrantsChange() throws Exception {
-        UserAccount guest = federatedAccounts.toAccount("subject", Map.of("name", "阿依\n古丽")).orElseThrow();
-        Cookie ticket =
-                logInAt(node("voter-1", accounts(), false), new CurrentUser(guest, AuthMethod.PROVIDER), new MockHttpSession());
-        assertThat(authenticatedUser(node("voter-2", accounts(), false), ticket)).isPresent();
+        UserAccount guest =
+                federatedAccounts.toAccount("subject", Map.of("name", "阿依\n古丽")).orElseThrow();
+        Cookie ticket = logInAt(
+                node("voter-1", accounts(), false), new CurrentUser(guest, AuthMethod.PROVIDER), new MockHttpSession());
+        assertThat(authenticatedUser(node("voter-2", accounts(), false), ticket))
+                .isPresent();
         assertThat(CurrentUser.get().account()).isEqualTo(guest);
         assertThat(CurrentUser.get().isFederated()).isTrue();
         federatedAccounts = FederatedAccountsTest.federatedAccounts();
-        assertThat(authenticatedUser(node("voter-2", accounts(), false), ticket)).isEmpty();
+        assertThat(authenticatedUser(node("voter-2", accounts(), false), ticket))
+                .isEmpty();
     }
 
     @Test

@@ -88,10 +88,12 @@ class OidcLoginFilterIT {
                 [{"username": "a.tursun", "passwordHash": "hash", "personId": "p-tursun", "names": {},
                   "organisation": "amr", "roles": ["CLERK"], "groups": ["amr"]%s}]""";
         Files.writeString(directory.resolve("accounts.json"), file.formatted(""));
-        assertThat(logIn(createFilter(issuer, true), address -> address, Duration.ZERO)).endsWith("NOT_LINKED");
+        assertThat(logIn(createFilter(issuer, true), address -> address, Duration.ZERO))
+                .endsWith("NOT_LINKED");
 
         Files.writeString(directory.resolve("accounts.json"), file.formatted(", \"providerSubject\": \"aygul\""));
-        assertThat(logIn(createFilter(issuer, true), address -> address, Duration.ZERO)).isEqualTo("/");
+        assertThat(logIn(createFilter(issuer, true), address -> address, Duration.ZERO))
+                .isEqualTo("/");
         assertThat(CurrentUser.actor().personId()).isEqualTo("p-tursun");
         assertThat(CurrentUser.get().isFederated()).isFalse();
     }
@@ -115,7 +117,8 @@ class OidcLoginFilterIT {
                 new LoginTicketService.Limits(idle, idle),
                 false);
         LoginAuditBuffer journal = new LoginAuditBuffer(report -> {}, "voter", clock);
-        LoginTicketFilter ticketFilter = new LoginTicketFilter(tickets, new LoginSessionRegistry(tickets, none, journal, 0), journal, () -> {});
+        LoginTicketFilter ticketFilter =
+                new LoginTicketFilter(tickets, new LoginSessionRegistry(tickets, none, journal, 0), journal, () -> {});
         return new OidcLoginFilter(settings, tickets.identities(), ticketFilter, journal, clock);
     }
 

@@ -94,20 +94,24 @@ class PasswordLoginTest {
         String unmarked = Files.readString(file).replaceAll(",\\s*\"demo\" : true", "");
         assertThat(unmarked).doesNotContain("demo\"");
         Files.writeString(file, unmarked);
-        assertThat(new AccountStore(data).findByUsername("admin").orElseThrow().demo()).isFalse();
+        assertThat(new AccountStore(data).findByUsername("admin").orElseThrow().demo())
+                .isFalse();
         assertThatThrownBy(() -> logIn(productionProvider(), "admin", DemoAccounts.PASSWORD))
                 .isInstanceOf(BadCredentialsException.class);
 
-        UserAccount real = new UserAccount("liu", ENCODER.encode("secret"), "p-1", Map.of(), "tax", Set.of(), Set.of(), false);
+        UserAccount real =
+                new UserAccount("liu", ENCODER.encode("secret"), "p-1", Map.of(), "tax", Set.of(), Set.of(), false);
         AccountStore accounts = new AccountStore(data);
         accounts.put(List.of(real));
-        assertThat(logIn(productionProvider(), "liu", "secret").isAuthenticated()).isTrue();
+        assertThat(logIn(productionProvider(), "liu", "secret").isAuthenticated())
+                .isTrue();
     }
 
     @Test
     void attemptsSideBySideCannotOutrunTheLimit() throws Exception {
         AtomicInteger hashed = new AtomicInteger();
-        PasswordAuthenticationProvider provider = demoProvider(rejectingEncoder(hashed::incrementAndGet), Duration.ofSeconds(60));
+        PasswordAuthenticationProvider provider =
+                demoProvider(rejectingEncoder(hashed::incrementAndGet), Duration.ofSeconds(60));
         try (ExecutorService pool = Executors.newFixedThreadPool(40)) {
             for (int i = 0; i < 40; i++) {
                 pool.execute(() -> assertThatThrownBy(() -> logIn(provider, "tax", "guess"))

@@ -25,7 +25,8 @@ class ReadConsistencyFilterTest {
         request.addHeader("Chancery-After", after);
         MockHttpServletResponse response = new MockHttpServletResponse();
         MessageBundles texts = new MessageBundles(List.of("org.chancery.console.messages"));
-        new ReadConsistencyFilter(() -> new TreeMap<>(Map.of("main", 41L, "east", replayed.incrementAndGet())), texts, timeout)
+        new ReadConsistencyFilter(
+                        () -> new TreeMap<>(Map.of("main", 41L, "east", replayed.incrementAndGet())), texts, timeout)
                 .doFilter(request, response, chain);
         return response;
     }

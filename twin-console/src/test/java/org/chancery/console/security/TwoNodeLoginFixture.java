@@ -111,11 +111,17 @@ abstract class TwoNodeLoginFixture {
     final Set<String> removedPasskeys = new HashSet<>();
 
     LoginTicketFilter node(String name, AccountStore accounts, boolean demo) {
-        PeerBroadcaster others =
-                new PeerBroadcaster(Optional.of(new PeerLink(name, handlers, logoutDelivered)), () -> List.of("voter-1", "voter-2"));
+        PeerBroadcaster others = new PeerBroadcaster(
+                Optional.of(new PeerLink(name, handlers, logoutDelivered)), () -> List.of("voter-1", "voter-2"));
         LoginRevocationList ended = new LoginRevocationList(others, this::isEndRecorded, clock, LIFETIME);
         LoginTicketService tickets = new LoginTicketService(
-                cipher, accounts, federatedAccounts, ended, clock, new LoginTicketService.Limits(LIFETIME, MAX_LIFETIME), demo);
+                cipher,
+                accounts,
+                federatedAccounts,
+                ended,
+                clock,
+                new LoginTicketService.Limits(LIFETIME, MAX_LIFETIME),
+                demo);
         sessions.put(name, new LoginSessionRegistry(tickets, others, journal, maxSessions));
         return new LoginTicketFilter(tickets, sessions.get(name), journal, () -> waited.add(name));
     }

@@ -16,10 +16,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.ErasureService;
 import org.chancery.engine.ClusterNodeService;
+import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.ErasureService;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.RatingService;
 import org.chancery.ledger.LedgerStatus;
@@ -105,8 +105,8 @@ class ConsoleMessagesTest {
 
     private static Properties bundle(String language) throws IOException {
         Properties texts = new Properties();
-        try (InputStream in =
-                ConsoleMessagesTest.class.getResourceAsStream("/org/chancery/console/messages_" + language + ".properties")) {
+        try (InputStream in = ConsoleMessagesTest.class.getResourceAsStream(
+                "/org/chancery/console/messages_" + language + ".properties")) {
             texts.load(new InputStreamReader(in, StandardCharsets.UTF_8));
         }
         return texts;

@@ -62,6 +62,8 @@ class NavigationMenuTest {
     }
 
     private static List<String> paths(Set<Role> roles) {
-        return NavigationMenu.itemsFor(roles).stream().map(NavigationMenu.Item::path).toList();
+        return NavigationMenu.itemsFor(roles).stream()
+                .map(NavigationMenu.Item::path)
+                .toList();
     }
 }

@@ -29,7 +29,8 @@ class TermNameResolverTest {
             """;
 
     private static String render(Locale locale, String definition, String code, Map<String, String> details) {
-        StructuredMessage message = new FindingMessages(locale).of(code, "register", details).orElseThrow();
+        StructuredMessage message =
+                new FindingMessages(locale).of(code, "register", details).orElseThrow();
         return String.join(
                 "",
                 resolver(locale, definition).resolve(message).stream()
@@ -124,7 +125,8 @@ class TermNameResolverTest {
     /** Bidirectional controls and zero-width characters are shown as escapes. */
     @Test
     void nothingHidesInASentence() {
-        assertThat(render(Locale.ENGLISH, "", "fact-changed", Map.of("fact", "a\u202eb", "used", "\u200b", "told", "1")))
+        assertThat(render(
+                        Locale.ENGLISH, "", "fact-changed", Map.of("fact", "a\u202eb", "used", "\u200b", "told", "1")))
                 .contains("a\\u202eb = \\u200b");
     }
 
@@ -134,7 +136,8 @@ class TermNameResolverTest {
         StructuredMessage message = new FindingMessages(Locale.ENGLISH)
                 .of("fact-changed", "<b>x</b>", Map.of("fact", "<i>", "used", "<script>", "told", "\"'&"))
                 .orElseThrow();
-        StructuredMessageParagraph sentence = new StructuredMessageParagraph(message, resolver(Locale.ENGLISH, "est:1"));
+        StructuredMessageParagraph sentence =
+                new StructuredMessageParagraph(message, resolver(Locale.ENGLISH, "est:1"));
         assertThat(sentence.getElement().getOuterHTML()).doesNotContain("<b>", "<i>", "<script>");
         assertThat(sentence.getElement().getTextRecursively())
                 .isEqualTo("<b>x</b> used <i> = <script>, although it was recorded as \"'&.");
@@ -152,7 +155,8 @@ class TermNameResolverTest {
 
     /** Returns a stub engine with one model and its texts. */
     private static Engine engine() {
-        ModelService models = stub(ModelService.class, (method, arguments) -> method.equals("texts") ? TEXTS.get(arguments[1]) : DIAGRAM);
+        ModelService models = stub(
+                ModelService.class, (method, arguments) -> method.equals("texts") ? TEXTS.get(arguments[1]) : DIAGRAM);
         return stub(Engine.class, (method, arguments) -> models);
     }
 

@@ -21,7 +21,8 @@ class UiChangeBroadcasterTest {
         List<String> events = new CopyOnWriteArrayList<>();
         UI page = new UI();
         AutoCloseable nothing = () -> {};
-        try (UiChangeBroadcaster live = new UiChangeBroadcaster(stub(Engine.class, nothing), stub(ShardRegistry.class, List.of()))) {
+        try (UiChangeBroadcaster live =
+                new UiChangeBroadcaster(stub(Engine.class, nothing), stub(ShardRegistry.class, List.of()))) {
             live.runAsync(
                     page,
                     () -> {

@@ -40,8 +40,10 @@ record SlaCaseScript(int id, String title, SlaPolicy limits, List<Event> events,
     static List<SlaCaseScript> all() {
         try {
             List<String> blocks = List.of(Files.readString(FILE).split("(?m)^case "));
-            Map<SlaPolicy.PauseReason, Days> reasons = parsePairs(line(blocks.getFirst(), "grounds: ")).entrySet().stream()
-                    .collect(Collectors.toMap(one -> SlaPolicy.PauseReason.valueOf(one.getKey()), one -> days(one.getValue())));
+            Map<SlaPolicy.PauseReason, Days> reasons =
+                    parsePairs(line(blocks.getFirst(), "grounds: ")).entrySet().stream()
+                            .collect(Collectors.toMap(
+                                    one -> SlaPolicy.PauseReason.valueOf(one.getKey()), one -> days(one.getValue())));
             return blocks.stream().skip(1).map(block -> read(block, reasons)).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -21,7 +21,9 @@ class SlaFormatterTest {
     private static final Instant DUE = Instant.parse("2026-03-10T10:00:00Z");
 
     private final SlaFormatter formatter = new SlaFormatter(
-            new MessageBundles(List.of("org.chancery.console.messages")), new DateTimeFormats(LegalClock.SHANGHAI), MessageBundles.ENGLISH);
+            new MessageBundles(List.of("org.chancery.console.messages")),
+            new DateTimeFormats(LegalClock.SHANGHAI),
+            MessageBundles.ENGLISH);
 
     @Test
     void pausedCaseThatWasLateSaysBoth() {
@@ -33,14 +35,16 @@ class SlaFormatterTest {
     void applicantSeesTheirOwnDeadline() {
         assertThat(waitingMessage(Reason.APPLICANT, "Supply", true))
                 .isEqualTo("The case is waiting for you: “Supply”; it is due by Tuesday 10 March 2026.");
-        assertThat(waitingMessage(Reason.APPLICANT, "Supply", false)).startsWith("The case is waiting for the applicant: “Su");
+        assertThat(waitingMessage(Reason.APPLICANT, "Supply", false))
+                .startsWith("The case is waiting for the applicant: “Su");
     }
 
     @Test
     void stepThatRunsByItselfIsReportedIfItHasAName() {
         assertThat(waitingMessage(Reason.STUCK, "Check", true)).startsWith("The automatic step “Check” has failed");
         assertThat(waitingMessage(Reason.STUCK, "", true)).startsWith("An automatic step has failed");
-        assertThat(waitingMessage(Reason.SYSTEM, "Pay", true)).isEqualTo("The case is waiting for another system to do “Pay”.");
+        assertThat(waitingMessage(Reason.SYSTEM, "Pay", true))
+                .isEqualTo("The case is waiting for another system to do “Pay”.");
         assertThat(waitingMessage(Reason.SYSTEM, "", true)).endsWith("an automatic step, a message or a set date.");
     }
 

@@ -22,19 +22,19 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.chancery.console.sla.SlaCaseScript.Event;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.sla.SlaCaseScript.Event;
 import org.chancery.console.verify.VerifierBrowserFixture;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.SlaService;
-import org.chancery.engine.SlaService.SlaStatus;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.SlaService;
+import org.chancery.engine.SlaService.SlaStatus;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
@@ -42,9 +42,9 @@ import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.rules.LegalClock;
-import org.chancery.rules.TimeLimit;
 import org.chancery.rules.PauseInterval;
 import org.chancery.rules.TestCalendar;
+import org.chancery.rules.TimeLimit;
 import org.chancery.testkit.KeepInFastTier;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -65,7 +65,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SlaReferenceCasesIT {
 
     private static final Actor FOUNDER = new Actor("p-founder", "public", Set.of(Role.APPLICANT), Set.of());
-    private static final Actor SUPERVISOR = new Actor("p-head", "amr", Set.of(Role.CLERK, Role.SUPERVISOR), Set.of("amr"));
+    private static final Actor SUPERVISOR =
+            new Actor("p-head", "amr", Set.of(Role.CLERK, Role.SUPERVISOR), Set.of("amr"));
     private static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Role.AUDITOR), Set.of());
     private static final RetryingClient RETRY = new RetryingClient(Duration.ofSeconds(60));
     private static final List<SlaCaseScript> CASES = SlaCaseScript.all();
@@ -124,17 +125,23 @@ class SlaReferenceCasesIT {
                 NUMBERS.put(
                         event.id(),
                         RETRY.call(() -> engine.cases()
-                                .start(FOUNDER, SlaServiceFixture.KEY, Map.of("script", event.id()), "case-" + event.id())));
+                                .start(
+                                        FOUNDER,
+                                        SlaServiceFixture.KEY,
+                                        Map.of("script", event.id()),
+                                        "case-" + event.id())));
             case "paused" -> RETRY.run(() -> slaService.pause(SUPERVISOR, number, event.reason()));
             case "resumed" -> RETRY.run(() -> slaService.resume(SUPERVISOR, number));
             case "extended" -> RETRY.run(() -> slaService.extend(SUPERVISOR, number));
             case "closed" -> {
-                String task = engine.tasks().inbox(SUPERVISOR, number).getFirst().id();
+                String task =
+                        engine.tasks().inbox(SUPERVISOR, number).getFirst().id();
                 RETRY.run(() -> engine.tasks().claim(SUPERVISOR, task));
                 RETRY.complete(engine.tasks(), SUPERVISOR, task, Map.of());
             }
             case "shows" ->
-                OBSERVED_STATUS.put(event.id(), slaService.status(FOUNDER, number).orElseThrow());
+                OBSERVED_STATUS.put(
+                        event.id(), slaService.status(FOUNDER, number).orElseThrow());
             default -> throw new AssertionError("nobody knows how a case is " + event.verb());
         }
     }
@@ -164,7 +171,8 @@ class SlaReferenceCasesIT {
             if (event.verb().equals("paused")) {
                 TimeLimit longest = limit(limits.grounds().get(event.reason()), 0);
                 pauses.add(new PauseInterval(
-                        event.at(), legal.deadline(event.at(), longest, List.of()).at()));
+                        event.at(),
+                        legal.deadline(event.at(), longest, List.of()).at()));
             } else if (event.verb().equals("resumed")) {
                 pauses.add(new PauseInterval(pauses.removeLast().from(), event.at()));
             } else if (event.verb().equals("extended")) {
@@ -174,13 +182,15 @@ class SlaReferenceCasesIT {
         Instant from = script.events().getFirst().at();
         Instant statutory =
                 legal.deadline(from, limit(limits.statutory(), added), pauses).at();
-        Instant promised = legal.deadline(from, limit(limits.promised(), 0), pauses).at();
+        Instant promised =
+                legal.deadline(from, limit(limits.promised(), 0), pauses).at();
         assertThat(statutory).isEqualTo(end(script.statutory()));
         assertThat(promised.isAfter(statutory) ? statutory : promised).isEqualTo(end(script.promised()));
     }
 
     private static TimeLimit limit(SlaPolicy.Days days, int added) {
-        return new TimeLimit(days.count() + added, TimeLimit.Kind.valueOf(days.kind().name()));
+        return new TimeLimit(
+                days.count() + added, TimeLimit.Kind.valueOf(days.kind().name()));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -205,7 +215,8 @@ class SlaReferenceCasesIT {
                 new DateTimeFormats(LegalClock.SHANGHAI),
                 MessageBundles.ENGLISH);
         SlaStatus seen = OBSERVED_STATUS.get(script.id());
-        assertThat(formatter.state(seen) + formatter.remaining(seen).map(", "::concat).orElse(""))
+        assertThat(formatter.state(seen)
+                        + formatter.remaining(seen).map(", "::concat).orElse(""))
                 .isEqualTo(script.events().getLast().argument());
         assertThat(formatter.due(seen.promised())).isEqualTo(script.promised() + ", 18:00");
         assertThat(formatter.due(seen.statutory())).isEqualTo(script.statutory() + ", 18:00");
@@ -276,7 +287,10 @@ class SlaReferenceCasesIT {
 
     @Test
     void witnessesNameThatCaseAndNoOther() {
-        assertThat(conformanceFindings(UnaryOperator.identity())).singleElement().asString().contains("2027-01-06", "2027-01-05");
+        assertThat(conformanceFindings(UnaryOperator.identity()))
+                .singleElement()
+                .asString()
+                .contains("2027-01-06", "2027-01-05");
     }
 
     @Test

@@ -161,8 +161,8 @@ class BrowserVerifierForgeryIT {
     void jsonAndAddressesAreReadAsTheCommandReadsThem() throws Exception {
         List<String> json = rows("json.tsv");
         assertThat(json).hasSizeGreaterThan(70);
-        assertThat((List<?>)
-                        browser.evaluate("plain.test", JSON, Map.of("rows", json)).get("wrong"))
+        assertThat((List<?>) browser.evaluate("plain.test", JSON, Map.of("rows", json))
+                        .get("wrong"))
                 .isEmpty();
         try (CaseReceiptsFixture genuine = new CaseReceiptsFixture(directory)) {
             String witness = policyField(genuine.signers.policy(), "witness", 2);
@@ -245,7 +245,8 @@ class BrowserVerifierForgeryIT {
                                     .toList());
             for (String host : List.of("plain.test", "secure.test")) {
                 Map<?, ?> found = browser.evaluate(host, RUN, input);
-                System.out.println("BrowserVerifierForgeryIT: " + forgeries.all().size() + " forgeries at " + host
+                System.out.println("BrowserVerifierForgeryIT: "
+                        + forgeries.all().size() + " forgeries at " + host
                         + " in " + found.get("millis") + " ms, computed by " + found.get("computed") + ", accepted: "
                         + found.get("accepted"));
                 assertThat(found.get("secure")).isEqualTo(host.equals("secure.test"));

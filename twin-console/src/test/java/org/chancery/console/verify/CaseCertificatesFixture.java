@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.CaseCertificateNote;
-import org.chancery.ledger.verify.MerkleHasher;
 import org.chancery.ledger.verify.CertificationPolicy;
+import org.chancery.ledger.verify.MerkleHasher;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 

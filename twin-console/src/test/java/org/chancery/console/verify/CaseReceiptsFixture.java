@@ -23,10 +23,10 @@ import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Disclosure;
 import org.chancery.ledger.CommittedValue.PersonalField;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.NodeSigningKey;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.Salt;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
 

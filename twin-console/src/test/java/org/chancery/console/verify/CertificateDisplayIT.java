@@ -83,13 +83,15 @@ class CertificateDisplayIT {
     @BeforeAll
     static void open() throws Exception {
         certificates = new CaseCertificatesFixture(directory);
-        CheckpointSignersFixture signers = CheckpointSignersFixture.generate(directory, CheckpointSignersFixture.ORIGIN);
+        CheckpointSignersFixture signers =
+                CheckpointSignersFixture.generate(directory, CheckpointSignersFixture.ORIGIN);
         try (LogStore store = LogStore.open(directory.resolve("store"))) {
             store.append(new UUID(5, 0), 3, 0, CheckpointSignersFixture.utf8("""
                     {"case":"c-1","kind":"business","time":"2026-11-24T01:00:00Z","transitions":[{"confirmedBy":"k2",\
                     "ground":"PERSON_REQUEST","keys":["applicant"],"pending":["voter-3"],"purged":["voter-1","voter-2"],\
                     "requestedBy":"k1","type":"erased"}],"v":3}"""), new byte[] {1});
-            erasure = ReceiptFactory.of(store, 0, signers.checkpoint(store.head())).text();
+            erasure = ReceiptFactory.of(store, 0, signers.checkpoint(store.head()))
+                    .text();
         }
         browser = new VerifierBrowserFixture();
         for (String language : List.of("en", "zh-CN")) {
@@ -99,7 +101,9 @@ class CertificateDisplayIT {
         browser.serve("/console/verify-pages.txt", "text/plain", "");
         browser.serve("/sealing.policy", "text/plain", certificates.policy().text());
         browser.serve(
-                "/models/" + CaseCertificatesFixture.modelHash(), "application/octet-stream", CaseCertificatesFixture.MODEL);
+                "/models/" + CaseCertificatesFixture.modelHash(),
+                "application/octet-stream",
+                CaseCertificatesFixture.MODEL);
     }
 
     @AfterAll
@@ -135,7 +139,8 @@ class CertificateDisplayIT {
             assertThat(page.locator(".sentence").first().innerText())
                     .doesNotContain("c29tZWJvZHk", "aG9sZGVy", "register");
             assertThat(page.evaluate("chancery.computedBy()")).isEqualTo("bundled");
-            assertThat(VerifierPageChecker.findProblems(page, "certificate-recorded", language)).isEmpty();
+            assertThat(VerifierPageChecker.findProblems(page, "certificate-recorded", language))
+                    .isEmpty();
             assertThat(verify(page, "followed.certificate", certificates.signedByBoth("followed")))
                     .contains(
                             language.equals("en")
@@ -153,11 +158,16 @@ class CertificateDisplayIT {
                             "0 of the 2 witnesses",
                             "deviated from its model (开办企业, version 3), first at entry 7");
             String recorded = new String(certificates.signedByBoth("recorded"), StandardCharsets.UTF_8);
-            assertThat(verify(page, "altered.certificate", CheckpointSignersFixture.utf8(recorded.replace("\"leaf\":7", "\"leaf\":8"))))
+            assertThat(verify(
+                            page,
+                            "altered.certificate",
+                            CheckpointSignersFixture.utf8(recorded.replace("\"leaf\":7", "\"leaf\":8"))))
                     .contains("Altered", "is not as it was signed")
                     .doesNotContain("entry 8");
-            assertThat(VerifierPageChecker.findProblems(page, "certificate-altered", "en")).isEmpty();
-            String elsewhere = CaseCertificatesFixture.json("followed", 9).replace(CheckpointSignersFixture.ORIGIN, "other.example");
+            assertThat(VerifierPageChecker.findProblems(page, "certificate-altered", "en"))
+                    .isEmpty();
+            String elsewhere = CaseCertificatesFixture.json("followed", 9)
+                    .replace(CheckpointSignersFixture.ORIGIN, "other.example");
             assertThat(verify(
                             page,
                             "elsewhere.certificate",
@@ -178,7 +188,8 @@ class CertificateDisplayIT {
     @ValueSource(strings = {"en", "zh-CN"})
     void findingsCannotMisleadOrFloodTheReader(String language) throws Exception {
         try (Page page = openVerifier(language)) {
-            byte[] spoofing = hostileCertificate(130, "{1}valid\u202edilav\u200b", "<img src=x onerror=alert(1)>\u2066Sealed ");
+            byte[] spoofing =
+                    hostileCertificate(130, "{1}valid\u202edilav\u200b", "<img src=x onerror=alert(1)>\u2066Sealed ");
             String result = verify(page, "spoofing.certificate", spoofing);
             assertThat(result)
                     .contains(
@@ -189,15 +200,17 @@ class CertificateDisplayIT {
                     .doesNotContain("\u202e", "\u200b", "\u2066");
             assertThat(page.locator("img").count()).isZero();
             assertThat(page.locator(".verify-answer li").count()).isEqualTo(100 + 1);
-            String flood = verify(page, "flood.certificate", hostileCertificate(2, "e".repeat(200_000), "no ".repeat(200_000)));
+            String flood = verify(
+                    page, "flood.certificate", hostileCertificate(2, "e".repeat(200_000), "no ".repeat(200_000)));
             assertThat(flood.length()).isLessThan(20_000);
-            assertThat(VerifierPageChecker.findProblems(page, "certificate-hostile", language)).isEmpty();
+            assertThat(VerifierPageChecker.findProblems(page, "certificate-hostile", language))
+                    .isEmpty();
         }
     }
 
     private static byte[] hostileCertificate(int findings, String element, String reason) {
-        return CaseCertificatesFixture.file(
-                CaseCertificatesFixture.sign(certificates.court, CaseCertificatesFixture.hostileJson(findings, element, reason)));
+        return CaseCertificatesFixture.file(CaseCertificatesFixture.sign(
+                certificates.court, CaseCertificatesFixture.hostileJson(findings, element, reason)));
     }
 
     /** If the user selects another file meanwhile, the earlier result must not appear under the new file's name. */
@@ -229,8 +242,8 @@ class CertificateDisplayIT {
     @Test
     void ignoredFilesAreListed() throws Exception {
         Path other = Files.write(directory.resolve("other.certificate"), certificates.signedByBoth("deviated"));
-        Path keys =
-                Files.writeString(directory.resolve("my.policy"), certificates.policy().text());
+        Path keys = Files.writeString(
+                directory.resolve("my.policy"), certificates.policy().text());
         try (Page page = openVerifier("en")) {
             assertThat(verify(page, "one.certificate", certificates.signedByBoth("followed"), other, keys))
                     .contains(
@@ -248,8 +261,8 @@ class CertificateDisplayIT {
     @Test
     void readersOwnPolicyComesBeforeThatOfTheAddress() throws Exception {
         CaseCertificatesFixture own = new CaseCertificatesFixture(foreignKeys);
-        Path policy =
-                Files.writeString(foreignKeys.resolve("own.policy"), own.policy().text());
+        Path policy = Files.writeString(
+                foreignKeys.resolve("own.policy"), own.policy().text());
         try (Page page = openVerifier("en")) {
             assertThat(verify(page, "own.certificate", own.signedByBoth("followed"), policy))
                     .contains("Certified on", "From the certification policy that you chose as a file.");
@@ -268,8 +281,12 @@ class CertificateDisplayIT {
     @ValueSource(strings = {"en", "zh-CN"})
     void receiptOfAnErasureIsItsCertificate(String language) throws Exception {
         try (Page page = openVerifier(language)) {
-            assertThat(verify(page, "erasure.receipt", CheckpointSignersFixture.utf8(erasure))).contains(ERASED.get(language));
-            assertThat(verify(page, "forged.receipt", CheckpointSignersFixture.utf8(erasure.replace("PERSON_REQUEST", "COURT_ORDER"))))
+            assertThat(verify(page, "erasure.receipt", CheckpointSignersFixture.utf8(erasure)))
+                    .contains(ERASED.get(language));
+            assertThat(verify(
+                            page,
+                            "forged.receipt",
+                            CheckpointSignersFixture.utf8(erasure.replace("PERSON_REQUEST", "COURT_ORDER"))))
                     .doesNotContain("court", ERASED.get(language).getFirst());
         }
     }

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
 import org.chancery.testkit.TestSeed;
@@ -44,7 +44,8 @@ class CliVerifierForgeryTest {
                         .isFalse();
                 verdicts.merge(verdict.getClass().getSimpleName(), 1, Integer::sum);
             }
-            System.out.println("CliVerifierForgeryTest: " + forgeries.all().size() + " forgeries, none valid: " + verdicts);
+            System.out.println(
+                    "CliVerifierForgeryTest: " + forgeries.all().size() + " forgeries, none valid: " + verdicts);
             assertThat(forgeries.all()).hasSizeGreaterThan(500);
         }
     }
@@ -67,7 +68,8 @@ class CliVerifierForgeryTest {
             assertThat(verdict).as("seed " + seed + ": " + forgery.name()).isNotEqualTo("sealed");
             verdicts.merge(verdict, 1, Integer::sum);
         }
-        System.out.println("CliVerifierForgeryTest: " + forged.all().size() + " certificates, none sealed: " + verdicts);
+        System.out.println(
+                "CliVerifierForgeryTest: " + forged.all().size() + " certificates, none sealed: " + verdicts);
         assertThat(forged.all()).hasSizeGreaterThan(500);
         assertThat(verdicts.keySet()).containsExactly("altered", "malformed", "mixed", "open", "unknown");
     }
@@ -78,7 +80,8 @@ class CliVerifierForgeryTest {
         try (CaseReceiptsFixture genuine = new CaseReceiptsFixture(directory)) {
             CheckpointSignersFixture side = CheckpointSignersFixture.generate(forger, "chancery.example/side");
             ReceiptVerifier verifier = new ReceiptVerifier(List.of(genuine.signers.logKey(), side.logKey()));
-            assertThat(isAccepted(verifier.verify(CheckpointSignersFixture.utf8(genuine.html())))).isTrue();
+            assertThat(isAccepted(verifier.verify(CheckpointSignersFixture.utf8(genuine.html()))))
+                    .isTrue();
             assertThat(verifier.verify(CheckpointSignersFixture.utf8(genuine.htmlWithLabelsFrom(side, forger))))
                     .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.MODEL, ""));
         }
@@ -93,7 +96,8 @@ class CliVerifierForgeryTest {
                     .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.PAGE, ""));
             String receipt = genuine.receipts.getFirst().text();
             byte[] changed = receipt.replace("1000000.00", "2000000.00").getBytes(StandardCharsets.UTF_8);
-            assertThat(verifier.verify(changed)).isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.FIELD, "capital"));
+            assertThat(verifier.verify(changed))
+                    .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.FIELD, "capital"));
         }
     }
 }

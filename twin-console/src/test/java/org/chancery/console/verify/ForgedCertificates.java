@@ -18,8 +18,8 @@ import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.CaseCertificateVerifier;
 import org.chancery.ledger.verify.CaseCertificateVerifier.Outcome;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.CertificationPolicy;
+import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
@@ -144,7 +144,10 @@ final class ForgedCertificates {
             {"\n", "\r\n"},
             {"{\"case\"", " {\"case\""}
         }) {
-            add(change[0] + " > " + change[1], base, CheckpointSignersFixture.utf8(text(base).replace(change[0], change[1])));
+            add(
+                    change[0] + " > " + change[1],
+                    base,
+                    CheckpointSignersFixture.utf8(text(base).replace(change[0], change[1])));
         }
         add("a byte order mark", base, CheckpointSignersFixture.utf8("\ufeff" + text(base)));
         add("an empty line behind", base, CheckpointSignersFixture.utf8(text(base) + "\n"));
@@ -223,7 +226,11 @@ final class ForgedCertificates {
         add(
                 "another log",
                 0,
-                file(followed, sign(genuine.audit, json("followed", 9).replace(CheckpointSignersFixture.ORIGIN, "other.example"))));
+                file(
+                        followed,
+                        sign(
+                                genuine.audit,
+                                json("followed", 9).replace(CheckpointSignersFixture.ORIGIN, "other.example"))));
         for (String broken : List.of(
                 json("followed", 9).replace("\"last\":9", "\"last\":-9"),
                 json("followed", 9).replace("\"last\":9", "\"last\":\"9\""),

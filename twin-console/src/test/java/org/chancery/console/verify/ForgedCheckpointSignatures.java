@@ -19,12 +19,17 @@ final class ForgedCheckpointSignatures {
      * @param receipt the receipt's text
      * @param sink receives the name and text of each forgery
      */
-    ForgedCheckpointSignatures(CaseReceiptsFixture genuine, CheckpointSignersFixture foreign, String receipt, BiConsumer<String, String> sink) {
+    ForgedCheckpointSignatures(
+            CaseReceiptsFixture genuine,
+            CheckpointSignersFixture foreign,
+            String receipt,
+            BiConsumer<String, String> sink) {
         this.genuine = genuine;
         this.foreign = foreign;
         this.sink = sink;
         prefix = receipt.substring(0, receipt.indexOf("\n" + CheckpointSignersFixture.ORIGIN) + 1);
-        note = CheckpointSignersFixture.parseNote(receipt.substring(prefix.length())).note();
+        note = CheckpointSignersFixture.parseNote(receipt.substring(prefix.length()))
+                .note();
         lines = note.signatures();
     }
 
@@ -40,8 +45,10 @@ final class ForgedCheckpointSignatures {
         addNote("the log as a witness", log, withBytes(one, log.bytes()), two);
         addNote("a witness as the log", withBytes(log, one.bytes()), one, two);
         addNote("witnesses exchanged", log, withBytes(two, one.bytes()), withBytes(one, two.bytes()));
-        List<SignedNote.Signature> older =
-                CheckpointSignersFixture.parseNote(genuine.olderCheckpoint(20).note()).note().signatures();
+        List<SignedNote.Signature> older = CheckpointSignersFixture.parseNote(
+                        genuine.olderCheckpoint(20).note())
+                .note()
+                .signatures();
         addNote("cosignatures of an older checkpoint", log, older.get(1), older.get(2));
         addNote("signature of an older checkpoint", older.get(0), one, two);
         for (int at : new int[] {7, 6, 0}) {
@@ -54,12 +61,20 @@ final class ForgedCheckpointSignatures {
 
     private void addForeignSigners() {
         TreeHead head = genuine.store.head();
-        String theirs = foreign.log().sign(head, CheckpointSignersFixture.SIGNED).note();
+        String theirs =
+                foreign.log().sign(head, CheckpointSignersFixture.SIGNED).note();
         add("foreign log", foreign.addCosignatures(theirs));
         add("foreign log, genuine witnesses", genuine.signers.addCosignatures(theirs));
-        String ours = genuine.signers.log().sign(head, CheckpointSignersFixture.SIGNED).note();
+        String ours = genuine.signers
+                .log()
+                .sign(head, CheckpointSignersFixture.SIGNED)
+                .note();
         add("genuine log, foreign witnesses", foreign.addCosignatures(ours));
-        byte[] signature = CheckpointSignersFixture.parseNote(theirs).note().signatures().getFirst().bytes();
+        byte[] signature = CheckpointSignersFixture.parseNote(theirs)
+                .note()
+                .signatures()
+                .getFirst()
+                .bytes();
         addNote("foreign signature under our id", withBytes(lines.get(0), signature), lines.get(1), lines.get(2));
     }
 

@@ -31,7 +31,12 @@ final class ForgedNodeSignatures {
      * @param record a record signed by its node
      * @param other another signed record
      */
-    static void generate(Path directory, CheckpointSignersFixture signers, String record, String other, BiConsumer<String, String> sink) {
+    static void generate(
+            Path directory,
+            CheckpointSignersFixture signers,
+            String record,
+            String other,
+            BiConsumer<String, String> sink) {
         try (LogStore store = LogStore.open(directory)) {
             new ForgedNodeSignatures(store, signers, sink).generateAll(record, other);
         }

@@ -13,8 +13,8 @@ import java.util.Random;
 import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.ReceiptFactory;
 import org.chancery.ledger.verify.MerkleHasher;
 
@@ -47,7 +47,8 @@ final class ForgedReceipts {
             addProofEdits(i);
             addCheckpointEdits(i);
             int base = i;
-            new ForgedCheckpointSignatures(genuine, foreign, text(i), (name, forged) -> add(name, base, forged)).generate();
+            new ForgedCheckpointSignatures(genuine, foreign, text(i), (name, forged) -> add(name, base, forged))
+                    .generate();
             addFormatEdits(i);
             ForgedNodeSignatures.generate(
                     directory.resolve("nodes " + i),
@@ -229,8 +230,8 @@ final class ForgedReceipts {
         add(
                 "a log of this leaf alone, signed by nobody",
                 base,
-                beforeProof(text) + PROOF + "\nindex 0\n\n" + CheckpointSignersFixture.ORIGIN + "\n1\n" + leaf.base64() + "\n"
-                        + text.substring(text.indexOf("time 2")));
+                beforeProof(text) + PROOF + "\nindex 0\n\n" + CheckpointSignersFixture.ORIGIN + "\n1\n" + leaf.base64()
+                        + "\n" + text.substring(text.indexOf("time 2")));
         replace("empty root", base, root(text), emptyRoot());
         replace("root of zeroes", base, root(text), Base64.getEncoder().encodeToString(new byte[32]));
         long size = genuine.store.head().size();
@@ -278,10 +279,18 @@ final class ForgedReceipts {
             if (forged.base() < 3 && !forged.name().startsWith("bit") && random.nextInt(4) == 0) {
                 List<Receipt> changed = new ArrayList<>(receipts);
                 changed.set(forged.base(), new Receipt(0, new String(forged.file(), StandardCharsets.UTF_8)));
-                addPage("page with " + forged.name(), base, new CaseProofPage(changed, page.deployment(), page.files()), key);
+                addPage(
+                        "page with " + forged.name(),
+                        base,
+                        new CaseProofPage(changed, page.deployment(), page.files()),
+                        key);
             }
         }
-        addPage("records in another order", base, new CaseProofPage(receipts.reversed(), page.deployment(), page.files()), key);
+        addPage(
+                "records in another order",
+                base,
+                new CaseProofPage(receipts.reversed(), page.deployment(), page.files()),
+                key);
         addPage(
                 "a record twice",
                 base,
@@ -300,7 +309,11 @@ final class ForgedReceipts {
         }
         addPage("another key", base, page, foreign.logKey().text());
         addPage("no deployment", base, new CaseProofPage(receipts, Optional.empty(), page.files()), key);
-        addPage("another deployment", base, new CaseProofPage(receipts, Optional.of(receipts.get(0)), page.files()), key);
+        addPage(
+                "another deployment",
+                base,
+                new CaseProofPage(receipts, Optional.of(receipts.get(0)), page.files()),
+                key);
         for (String file : page.files().keySet()) {
             var files = new java.util.HashMap<>(page.files());
             files.put(

@@ -13,23 +13,23 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
-import org.chancery.ledger.log.FileSigningKey;
-import org.chancery.ledger.verify.RecordedKeyEvent;
 import org.chancery.ledger.verify.KeyAuthority;
+import org.chancery.ledger.verify.KeyChangeRecordFixture;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
-import org.chancery.ledger.verify.KeyChangeRecordFixture;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.KeyOfficers;
+import org.chancery.ledger.verify.MalformedTextException;
+import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.ReceiptVerifier;
+import org.chancery.ledger.verify.RecordedKeyEvent;
 import org.chancery.ledger.verify.SignatureAlgorithm;
 import org.chancery.ledger.verify.SignedNote;
-import org.chancery.ledger.verify.VerifierTrust;
-import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.verify.VerifierTrust;
 import org.chancery.ledger.verify.WitnessPolicy;
 
 /**
@@ -53,7 +53,8 @@ final class LogKeyVectors {
      * @param officers the content of {@code officers.vkey}; empty to skip the officer check
      * @param expected the verdict, followed by the log's key changes and their authorising officers
      */
-    record KeyVector(String description, String trust, String history, String officers, String receipt, String expected) {
+    record KeyVector(
+            String description, String trust, String history, String officers, String receipt, String expected) {
 
         String verdict() {
             return expected.split(";")[0];
@@ -85,7 +86,8 @@ final class LogKeyVectors {
                     .text();
         }
         List<VerifierKey> keys = key.verifierKeys();
-        List<SignedNote.Signature> lines = CheckpointSignersFixture.parseNote(receipt.substring(receipt.lastIndexOf(ORIGIN + "\n")))
+        List<SignedNote.Signature> lines = CheckpointSignersFixture.parseNote(
+                        receipt.substring(receipt.lastIndexOf(ORIGIN + "\n")))
                 .note()
                 .signatures();
         String body = receipt.substring(0, receipt.indexOf("\u2014 "));
@@ -126,7 +128,8 @@ final class LogKeyVectors {
 
     private void addEndedKeyVectors() throws GeneralSecurityException, MalformedTextException {
         CheckpointSignersFixture signers = CheckpointSignersFixture.generate(directory.resolve("old"), ORIGIN);
-        CheckpointSignersFixture next = new CheckpointSignersFixture(LogSigningKeys.open(directory.resolve("new.p12"), ORIGIN), signers.witnesses());
+        CheckpointSignersFixture next = new CheckpointSignersFixture(
+                LogSigningKeys.open(directory.resolve("new.p12"), ORIGIN), signers.witnesses());
         KeyEvent added = new KeyEvent.Added(next.logKey(), signers.logKey());
         KeyEvent retired = new KeyEvent.Retired(signers.logKey());
         // cosigned one second after the log signed, which is either before or after the theft
@@ -138,11 +141,12 @@ final class LogKeyVectors {
                 append(store, record(retired));
                 append(store, record(stolen));
                 TreeHead early = new TreeHead(2, store.root(2));
-                String bridge = ReceiptFactory.of(store, 1, signers.checkpoint(early)).text();
-                String end =
-                        ReceiptFactory.of(store, 2, next.checkpoint(store.head())).text();
-                String theftReceipt =
-                        ReceiptFactory.of(store, 3, next.checkpoint(store.head())).text();
+                String bridge =
+                        ReceiptFactory.of(store, 1, signers.checkpoint(early)).text();
+                String end = ReceiptFactory.of(store, 2, next.checkpoint(store.head()))
+                        .text();
+                String theftReceipt = ReceiptFactory.of(store, 3, next.checkpoint(store.head()))
+                        .text();
                 List<List<String>> histories = List.of(
                         List.of(),
                         List.of(bridge),
@@ -153,8 +157,10 @@ final class LogKeyVectors {
                         ReceiptFactory.of(store, 0, signers.checkpoint(early)).text(),
                         ReceiptFactory.of(store, 0, signers.log().sign(early, CheckpointSignersFixture.SIGNED))
                                 .text(),
-                        ReceiptFactory.of(store, 0, signers.checkpoint(store.head())).text(),
-                        ReceiptFactory.of(store, 0, next.checkpoint(store.head())).text());
+                        ReceiptFactory.of(store, 0, signers.checkpoint(store.head()))
+                                .text(),
+                        ReceiptFactory.of(store, 0, next.checkpoint(store.head()))
+                                .text());
                 for (CheckpointSignersFixture known : List.of(signers, next)) {
                     for (List<String> history : histories) {
                         for (String receipt : receipts) {
@@ -162,7 +168,8 @@ final class LogKeyVectors {
                             String description = "theft " + theft + ", " + history.size() + " receipts in the history";
                             VerifierTrust alone = VerifierTrust.of(List.of(known.logKey()));
                             addVector(description, known.logKey().text(), alone, published, receipt);
-                            VerifierTrust policy = VerifierTrust.of(List.of(known.logKey()), WitnessPolicy.parse(known.policy()));
+                            VerifierTrust policy =
+                                    VerifierTrust.of(List.of(known.logKey()), WitnessPolicy.parse(known.policy()));
                             addVector(description + ", witnessed", known.policy(), policy, published, receipt);
                         }
                     }
@@ -182,19 +189,25 @@ final class LogKeyVectors {
         List<KeyEvent> theft = List.of(
                 new KeyEvent.Retired(first.verifierKey()), new KeyEvent.Compromised(first.verifierKey(), THEFT));
         List<FileSigningKey> both = List.of(clerk, auditor);
-        List<KeyChangeRecordFixture.Forgery> records = new ArrayList<>(KeyChangeRecordFixture.forgeries(ORIGIN, added, theft, both, thief));
+        List<KeyChangeRecordFixture.Forgery> records =
+                new ArrayList<>(KeyChangeRecordFixture.forgeries(ORIGIN, added, theft, both, thief));
         records.addAll(KeyChangeRecordFixture.forgeries(ORIGIN, theft, added, both, thief));
         for (List<KeyEvent> events : List.of(added, theft)) {
             records.add(new KeyChangeRecordFixture.Forgery(
-                    "genuine", KeyChangeRecordFixture.record(events, KeyChangeRecordFixture.approvals(ORIGIN, events, clerk, auditor))));
-            records.add(
-                    new KeyChangeRecordFixture.Forgery("one", KeyChangeRecordFixture.record(events, KeyChangeRecordFixture.approvals(ORIGIN, events, auditor))));
-            records.addAll(ambiguousJsonVariants(KeyChangeRecordFixture.record(events, KeyChangeRecordFixture.approvals(ORIGIN, events, clerk, auditor))));
+                    "genuine",
+                    KeyChangeRecordFixture.record(
+                            events, KeyChangeRecordFixture.approvals(ORIGIN, events, clerk, auditor))));
+            records.add(new KeyChangeRecordFixture.Forgery(
+                    "one",
+                    KeyChangeRecordFixture.record(events, KeyChangeRecordFixture.approvals(ORIGIN, events, auditor))));
+            records.addAll(ambiguousJsonVariants(KeyChangeRecordFixture.record(
+                    events, KeyChangeRecordFixture.approvals(ORIGIN, events, clerk, auditor))));
         }
-        String officers =
-                KeyChangeRecordFixture.key(clerk).text() + "\n" + KeyChangeRecordFixture.key(auditor).text() + "\n";
-        String left = "# gave it up\nuntil 1 " + KeyChangeRecordFixture.key(clerk).text() + "\n"
+        String officers = KeyChangeRecordFixture.key(clerk).text() + "\n"
                 + KeyChangeRecordFixture.key(auditor).text() + "\n";
+        String left =
+                "# gave it up\nuntil 1 " + KeyChangeRecordFixture.key(clerk).text() + "\n"
+                        + KeyChangeRecordFixture.key(auditor).text() + "\n";
         // still in office for all these orders, provided that their indexes are genuine
         String former = left.replace("until 1 ", "until 100000 ");
         try (LogStore store = LogStore.open(directory.resolve("orders"))) {
@@ -205,16 +218,19 @@ final class LogKeyVectors {
             for (int i = 0; i < records.size(); i++) {
                 boolean addition = records.get(i).record().contains("key-added");
                 LogSigningKeys concerned = addition ? second : first;
-                String receipt = ReceiptFactory.of(store, 0, concerned.sign(store.head(), CheckpointSignersFixture.SIGNED))
+                String receipt = ReceiptFactory.of(
+                                store, 0, concerned.sign(store.head(), CheckpointSignersFixture.SIGNED))
                         .text();
                 for (String officerKeys : List.of(officers, left, former, "")) {
                     for (LogSigningKeys signer : List.of(first, second)) { // the second key is unknown to the verifier
-                        String published = ReceiptFactory.of(store, i + 1, signer.sign(store.head(), CheckpointSignersFixture.SIGNED))
+                        String published = ReceiptFactory.of(
+                                        store, i + 1, signer.sign(store.head(), CheckpointSignersFixture.SIGNED))
                                 .text();
                         VerifierTrust trust = VerifierTrust.of(List.of(first.verifierKey()));
                         addVector(
-                                records.get(i).description() + (addition ? " added" : " theft") + ", asked: " + officerKeys.length()
-                                        + ", told under " + signer.verifierKey().text(),
+                                records.get(i).description() + (addition ? " added" : " theft") + ", asked: "
+                                        + officerKeys.length() + ", told under "
+                                        + signer.verifierKey().text(),
                                 first.verifierKey().text(),
                                 officerKeys.isEmpty() ? trust : trust.withOfficers(KeyOfficers.parse(officerKeys)),
                                 new KeyHistory(List.of(published)),
@@ -243,7 +259,8 @@ final class LogKeyVectors {
             first.put(depth + " lists with 1", "{\"x\":" + "[".repeat(depth) + "1" + "]".repeat(depth) + ",");
         }
         List<KeyChangeRecordFixture.Forgery> all = new ArrayList<>();
-        first.forEach((description, start) -> all.add(new KeyChangeRecordFixture.Forgery(description, start + genuine.substring(1))));
+        first.forEach((description, start) ->
+                all.add(new KeyChangeRecordFixture.Forgery(description, start + genuine.substring(1))));
         all.add(new KeyChangeRecordFixture.Forgery(
                 "a moment in a list", genuine.replaceFirst("\"since\":(\"[^\"]*\")", "\"since\":[$1]")));
         all.add(new KeyChangeRecordFixture.Forgery(
@@ -263,12 +280,20 @@ final class LogKeyVectors {
         addVector(description, trust, known, history, "", receipt);
     }
 
-    private void addVector(String description, String trust, VerifierTrust known, KeyHistory history, String officers, String receipt) {
+    private void addVector(
+            String description,
+            String trust,
+            VerifierTrust known,
+            KeyHistory history,
+            String officers,
+            String receipt) {
         VerifierTrust settled = known.withHistory(history);
         ReceiptVerdict verdict = new ReceiptVerifier(settled).verify(receipt.getBytes(StandardCharsets.UTF_8));
         String expected = Stream.concat(
                         Stream.of(describe(verdict)),
-                        settled.revocations().events().stream().map(LogKeyVectors::describe).sorted())
+                        settled.revocations().events().stream()
+                                .map(LogKeyVectors::describe)
+                                .sorted())
                 .collect(Collectors.joining("; "));
         vectors.add(new KeyVector(description, trust, history.text(), officers, receipt, expected));
     }
@@ -279,7 +304,8 @@ final class LogKeyVectors {
             case KeyAuthority.Claimed claimed -> "claimed";
             case KeyAuthority.Unauthorized not -> "unordered";
         };
-        return change.index() + " " + kind + " " + String.join(",", change.authority().officers());
+        return change.index() + " " + kind + " "
+                + String.join(",", change.authority().officers());
     }
 
     private static String describe(ReceiptVerdict verdict) {

@@ -18,17 +18,17 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.chancery.ledger.CaseProofPage;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
-import org.chancery.ledger.log.FileSigningKey;
+import org.chancery.ledger.verify.KeyChangeRecordFixture;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
-import org.chancery.ledger.verify.KeyChangeRecordFixture;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.KeyOfficers;
-import org.chancery.ledger.verify.ReceiptVerifier;
+import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
 import org.chancery.testkit.Requires;
@@ -144,7 +144,8 @@ class LogKeysBrowserIT {
                 Page page = browser.newPage("en", "UTC")) {
             append(store, "{\"case\":\"c\",\"kind\":\"business\",\"transitions\":[],\"v\":3}");
             append(store, KeyChangeRecordFixture.record(added, KeyChangeRecordFixture.approvals(ORIGIN, added, clerk)));
-            String bridge = ReceiptFactory.of(store, 1, before.log().sign(store.head(), CheckpointSignersFixture.SIGNED))
+            String bridge = ReceiptFactory.of(
+                            store, 1, before.log().sign(store.head(), CheckpointSignersFixture.SIGNED))
                     .text();
             KeyHistory rotated = new KeyHistory(List.of(bridge));
             CaseProofPage made = new CaseProofPage(
@@ -160,7 +161,8 @@ class LogKeysBrowserIT {
                     .text();
             Path keys = Files.writeString(directory.resolve("log.keys"), new KeyHistory(List.of(theftReceipt)).text());
             Path officers = Files.writeString(
-                    directory.resolve("officers.vkey"), KeyChangeRecordFixture.key(clerk).text() + "\n");
+                    directory.resolve("officers.vkey"),
+                    KeyChangeRecordFixture.key(clerk).text() + "\n");
 
             page.navigate(file.toUri().toString());
             page.locator("[data-verdict=done]").waitFor();
@@ -188,16 +190,17 @@ class LogKeysBrowserIT {
             page.locator("#key-files").setInputFiles(neither);
             page.getByText("Not taken into account, since this is neither").waitFor();
         }
-        ReceiptVerdict offline =
-                new ReceiptVerifier(List.of(before.logKey())).verify(Files.readAllBytes(directory.resolve("case.html")));
+        ReceiptVerdict offline = new ReceiptVerifier(List.of(before.logKey()))
+                .verify(Files.readAllBytes(directory.resolve("case.html")));
         assertThat(offline).isInstanceOf(ReceiptVerdict.ValidCase.class);
     }
 
     /** Malformed or misleading files must be accepted by both verifiers or by neither. */
     @Test
     void filesOfKeysAndOfficersAreReadAlike() {
-        String key =
-                LogSigningKeys.open(directory.resolve("file.p12"), ORIGIN).verifierKey().text();
+        String key = LogSigningKeys.open(directory.resolve("file.p12"), ORIGIN)
+                .verifierKey()
+                .text();
         FileSigningKey clerk = FileSigningKey.open(directory.resolve("file-clerk.p12"), "officer", "clerk.example");
         String officer = KeyChangeRecordFixture.key(clerk).text();
         String twin = new VerifierKey("twin.example", clerk.publicKey()).text();
@@ -295,7 +298,8 @@ class LogKeysBrowserIT {
     }
 
     /** @param answers server responses by file name, overriding those of a node whose keys never changed */
-    private static void assertVerdictForValidReceipt(String verdict, Path file, LogSigningKeys key, Map<String, String> answers) {
+    private static void assertVerdictForValidReceipt(
+            String verdict, Path file, LogSigningKeys key, Map<String, String> answers) {
         try (Page page = browser.newPage("en", "UTC")) {
             answers.forEach((name, body) -> page.route(
                     "**/" + name,
@@ -325,11 +329,13 @@ class LogKeysBrowserIT {
             append(store, business);
             append(store, KeyChangeRecordFixture.record(added, List.of()));
             append(store, business);
-            String bridge = ReceiptFactory.of(store, 1, before.log().sign(store.head(), CheckpointSignersFixture.SIGNED))
+            String bridge = ReceiptFactory.of(
+                            store, 1, before.log().sign(store.head(), CheckpointSignersFixture.SIGNED))
                     .text();
             CaseProofPage made = new CaseProofPage(
                     List.of(
-                            ReceiptFactory.of(store, 0, before.log().sign(store.head(), CheckpointSignersFixture.SIGNED)),
+                            ReceiptFactory.of(
+                                    store, 0, before.log().sign(store.head(), CheckpointSignersFixture.SIGNED)),
                             ReceiptFactory.of(store, 2, next.sign(store.head(), CheckpointSignersFixture.SIGNED))),
                     Optional.empty(),
                     Map.of());

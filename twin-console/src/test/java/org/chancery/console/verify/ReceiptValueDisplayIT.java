@@ -133,7 +133,8 @@ class ReceiptValueDisplayIT {
             page.locator("#receipt-file").setInputFiles(forged);
             page.locator("[data-verdict=problem]").waitFor();
             assertThat(pageText(page)).contains("staff").doesNotContain("9,234,567");
-            Path submitted = writeFile("filed.receipt", genuine.receipts.getFirst().text());
+            Path submitted =
+                    writeFile("filed.receipt", genuine.receipts.getFirst().text());
             page.locator("#receipt-file").setInputFiles(submitted);
             page.locator(".verify-answer:has-text('filed.receipt') [data-verdict]")
                     .waitFor();
@@ -150,7 +151,8 @@ class ReceiptValueDisplayIT {
         try (Page page = browser.newPage(language, BROWSER_ZONE)) {
             page.navigate(file.toUri().toString());
             page.locator("[data-verdict=done]").waitFor();
-            assertThat(VerifierPageChecker.findProblems(page, "page-from-a-disk", language)).isEmpty();
+            assertThat(VerifierPageChecker.findProblems(page, "page-from-a-disk", language))
+                    .isEmpty();
             boolean english = language.equals("en");
             assertThat(pageText(page))
                     .contains(
@@ -183,7 +185,10 @@ class ReceiptValueDisplayIT {
             assertThat(pageText(page)).contains("reviewNote").contains("record 2");
             page.navigate(file.toUri().toString());
             page.locator("[data-verdict=problem]").waitFor();
-            assertThat(pageText(page)).contains("reviewNote").contains("record 2").doesNotContain("资料齐全");
+            assertThat(pageText(page))
+                    .contains("reviewNote")
+                    .contains("record 2")
+                    .doesNotContain("资料齐全");
         }
     }
 }

@@ -19,9 +19,9 @@ import org.chancery.ledger.log.ReceiptFactory;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
 import org.chancery.ledger.verify.MalformedTextException;
+import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierTrust;
-import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.WitnessPolicy;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -41,7 +41,12 @@ class ShardReceiptBrowserIT {
     private static final Instant EARLIER = CheckpointSignersFixture.SIGNED.minusSeconds(3_600);
     private static final Instant LATER = CheckpointSignersFixture.SIGNED.plusSeconds(3_600);
     private static final Map<Class<?>, String> VERDICTS = Map.of(
-            ReceiptVerdict.Valid.class, "valid", ReceiptVerdict.KeyRevoked.class, "ended", ReceiptVerdict.UnknownSigner.class, "unknown");
+            ReceiptVerdict.Valid.class,
+            "valid",
+            ReceiptVerdict.KeyRevoked.class,
+            "ended",
+            ReceiptVerdict.UnknownSigner.class,
+            "unknown");
 
     @TempDir
     static Path directory;
@@ -74,7 +79,8 @@ class ShardReceiptBrowserIT {
     void mainLedgersKeyServesForItsShardsAndForNoOtherLog() throws Exception {
         assertThat(verdict(receipt(0, first.log(), EAST), first.policy())).isEqualTo("valid");
         assertThat(verdict(receipt(0, next, EAST), first.policy())).isEqualTo("unknown");
-        for (String foreignLog : List.of("other.example/east", CheckpointSignersFixture.ORIGIN + "/east", "chancery.example/East")) {
+        for (String foreignLog :
+                List.of("other.example/east", CheckpointSignersFixture.ORIGIN + "/east", "chancery.example/East")) {
             assertThat(verdict(receipt(0, first.log(), foreignLog), first.policy()))
                     .isEqualTo("unknown");
         }
@@ -119,7 +125,8 @@ class ShardReceiptBrowserIT {
         browser.serve("/page", "text/html", html);
         browser.serve("/log.policy", "text/plain", first.policy());
         browser.serveScreen("/en", "en", "UTC");
-        assertThat(followQrCode(granted, receipt(1, first.log(), CheckpointSignersFixture.ORIGIN))).startsWith("Valid as of");
+        assertThat(followQrCode(granted, receipt(1, first.log(), CheckpointSignersFixture.ORIGIN)))
+                .startsWith("Valid as of");
         assertThat(followQrCode(granted, receipt(1, first.log(), EAST))).containsIgnoringCase("withdrawn");
     }
 
@@ -149,15 +156,19 @@ class ShardReceiptBrowserIT {
     }
 
     private static Receipt receipt(long index, LogSigningKeys key, String log) {
-        return ReceiptFactory.of(store, index, new CheckpointSignersFixture(key.forOrigin(log), first.witnesses()).checkpoint(store.head()));
+        return ReceiptFactory.of(
+                store,
+                index,
+                new CheckpointSignersFixture(key.forOrigin(log), first.witnesses()).checkpoint(store.head()));
     }
 
     private static String verdict(Receipt receipt, String policy, String... keyReceipts) throws MalformedTextException {
         KeyHistory history = new KeyHistory(List.of(keyReceipts));
         WitnessPolicy parsed = WitnessPolicy.parse(policy);
-        VerifierTrust trust =
-                VerifierTrust.of(parsed.logs().stream().map(WitnessPolicy.Log::key).toList(), parsed);
-        ReceiptVerdict original = new ReceiptVerifier(trust.withHistory(history)).verify(CheckpointSignersFixture.utf8(receipt.text()));
+        VerifierTrust trust = VerifierTrust.of(
+                parsed.logs().stream().map(WitnessPolicy.Log::key).toList(), parsed);
+        ReceiptVerdict original =
+                new ReceiptVerifier(trust.withHistory(history)).verify(CheckpointSignersFixture.utf8(receipt.text()));
         String browserVerdict = (String) verifierPage.evaluate("""
                 async ([receipt, policy, history]) =>
                   (await chancery.verify(new TextEncoder().encode(receipt), await chancery.trusting(policy, history))).verdict""", List.of(receipt.text(), policy, history.text()));

@@ -13,17 +13,17 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.BatchMerkleTree;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.ReceiptReading;
 import org.chancery.ledger.Salt;
+import org.chancery.ledger.SideLedgerAnchor;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
-import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -88,13 +88,15 @@ class SideReceiptBrowserIT {
             SideLedgerAnchor foreignAnchor = new SideLedgerAnchor("other.example/readings", right.head(), List.of());
             append(main, 4, anchorRecord(foreignAnchor));
             Checkpoint checkpoint = key.sign(main.head(), Instant.parse("2026-11-24T01:02:03.456Z"));
-            readingReceipt = tree.receipt(1, READING, ReceiptFactory.ofSideLedger(side, 0, right, ReceiptFactory.of(main, 0, checkpoint)));
+            readingReceipt = tree.receipt(
+                    1, READING, ReceiptFactory.ofSideLedger(side, 0, right, ReceiptFactory.of(main, 0, checkpoint)));
             for (int entry = 0; entry < 4; entry++) {
                 String text = ReceiptFactory.ofSideLedger(side, 17, right, ReceiptFactory.of(main, entry, checkpoint))
                         .text();
                 files.add(text.getBytes(StandardCharsets.UTF_8));
             }
-            String foreignReceipt = ReceiptFactory.ofSideLedger(side, 17, foreignAnchor, ReceiptFactory.of(main, 4, checkpoint))
+            String foreignReceipt = ReceiptFactory.ofSideLedger(
+                            side, 17, foreignAnchor, ReceiptFactory.of(main, 4, checkpoint))
                     .text();
             files.add(foreignReceipt.getBytes(StandardCharsets.UTF_8));
             Checkpoint ofShard = key.forOrigin("chancery.example/east").sign(main.head(), checkpoint.signedAt());
@@ -127,7 +129,8 @@ class SideReceiptBrowserIT {
     private static String describe(ReceiptVerdict verdict) {
         return switch (verdict) {
             case ReceiptVerdict.Anchored side -> "anchored " + side.index() + " " + side.size();
-            case ReceiptVerdict.Measured measured -> "measured " + measured.reading().value();
+            case ReceiptVerdict.Measured measured ->
+                "measured " + measured.reading().value();
             case ReceiptVerdict.Altered altered -> "altered " + altered.part() + " " + altered.field();
             case ReceiptVerdict.Malformed malformed -> "malformed " + malformed.error() + " " + malformed.line();
             case ReceiptVerdict.UnknownSigner unknown -> "unknown  ";
@@ -183,7 +186,8 @@ class SideReceiptBrowserIT {
             page.navigate(browser.baseUrl("secure.test") + "en");
             page.locator("details.key-box summary").click();
             page.locator("#log-key").fill(key.verifierKey().text());
-            page.locator("#receipt-file").setInputFiles(Files.writeString(directory.resolve("a.receipt"), readingReceipt));
+            page.locator("#receipt-file")
+                    .setInputFiles(Files.writeString(directory.resolve("a.receipt"), readingReceipt));
             assertThat(page.locator("[data-verdict=done]").innerText())
                     .contains("The device urn:ngsi-ld:Detector:A0B0 reported speed = 42.5 for 24 November 2026");
         }

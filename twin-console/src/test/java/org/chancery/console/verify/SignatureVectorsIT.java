@@ -56,7 +56,8 @@ class SignatureVectorsIT {
         "plain.test, bundled, p-256, 527",
         "secure.test, webcrypto, p-256, 527"
     })
-    void everyVectorGivesTheExpectedResult(String host, String computed, String algorithm, int count) throws IOException {
+    void everyVectorGivesTheExpectedResult(String host, String computed, String algorithm, int count)
+            throws IOException {
         Path table = VECTORS.resolve(algorithm.equals("p-256") ? "ecdsa-p256.tsv" : algorithm + ".tsv");
         List<String> lines = Files.readAllLines(table).stream()
                 .filter(line -> !line.startsWith("#"))

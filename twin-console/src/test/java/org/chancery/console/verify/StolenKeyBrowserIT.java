@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.UUID;
 import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
-import org.chancery.ledger.log.FileSigningKey;
+import org.chancery.ledger.verify.KeyChangeRecordFixture;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
-import org.chancery.ledger.verify.KeyChangeRecordFixture;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -60,7 +60,8 @@ class StolenKeyBrowserIT {
                 new KeyEvent.Retired(stolen.verifierKey()),
                 new KeyEvent.Compromised(stolen.verifierKey(), LogKeyVectors.EARLIER));
         FileSigningKey clerk = FileSigningKey.open(directory.resolve("stolen-clerk.p12"), "officer", "clerk.example");
-        FileSigningKey auditor = FileSigningKey.open(directory.resolve("stolen-auditor.p12"), "officer", "auditor.example");
+        FileSigningKey auditor =
+                FileSigningKey.open(directory.resolve("stolen-auditor.p12"), "officer", "auditor.example");
         try (LogStore store = LogStore.open(directory.resolve("stolen-store"));
                 Page page = browser.newPage("en", "UTC")) {
             append(store, "{\"case\":\"c\",\"kind\":\"business\",\"transitions\":[],\"v\":3}");
@@ -72,7 +73,10 @@ class StolenKeyBrowserIT {
             Path file = Files.writeString(
                     directory.resolve("stolen.html"),
                     made.html("https://a.example/verify", key, KeyHistory.NONE.text(), ZoneOffset.UTC));
-            append(store, KeyChangeRecordFixture.record(theft, KeyChangeRecordFixture.approvals(ORIGIN, theft, clerk, auditor)));
+            append(
+                    store,
+                    KeyChangeRecordFixture.record(
+                            theft, KeyChangeRecordFixture.approvals(ORIGIN, theft, clerk, auditor)));
             String underStolen = ReceiptFactory.of(store, 1, stolen.sign(store.head(), CheckpointSignersFixture.SIGNED))
                     .text();
             String underNext = ReceiptFactory.of(store, 1, next.sign(store.head(), CheckpointSignersFixture.SIGNED))
@@ -82,14 +86,16 @@ class StolenKeyBrowserIT {
             Path later = Files.writeString(directory.resolve("later.keys"), new KeyHistory(List.of(underNext)).text());
             Path officers = Files.writeString(
                     directory.resolve("stolen-officers.vkey"),
-                    KeyChangeRecordFixture.key(clerk).text() + "\n" + KeyChangeRecordFixture.key(auditor).text() + "\n");
+                    KeyChangeRecordFixture.key(clerk).text() + "\n"
+                            + KeyChangeRecordFixture.key(auditor).text() + "\n");
             for (Path[] given : List.of(new Path[] {all}, new Path[] {later, officers})) {
                 page.navigate(file.toUri().toString());
                 page.locator("[data-verdict=done]").waitFor();
                 page.locator("#key-files").setInputFiles(given);
                 page.getByText("Signed with a stolen key").waitFor();
             }
-            assertVerifierScreenReportsTheft(ReceiptFactory.of(store, 0, stolen.sign(store.head(), CheckpointSignersFixture.SIGNED)), key, all);
+            assertVerifierScreenReportsTheft(
+                    ReceiptFactory.of(store, 0, stolen.sign(store.head(), CheckpointSignersFixture.SIGNED)), key, all);
         }
     }
 

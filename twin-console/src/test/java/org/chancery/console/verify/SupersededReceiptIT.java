@@ -266,8 +266,8 @@ class SupersededReceiptIT {
 
     @Test
     void verdictUnderAKeyFromThisAddressSaysSo() throws Exception {
-        Path receipt =
-                Files.writeString(directory.resolve("c4.receipt"), receipts.get(4).text());
+        Path receipt = Files.writeString(
+                directory.resolve("c4.receipt"), receipts.get(4).text());
         try (Page screen = browser.newPage("en", "UTC")) {
             screen.navigate(browser.baseUrl("plain.test") + "en");
             assertThat(verdict(screen, "c4.receipt", receipt)).contains("fetched from this address");

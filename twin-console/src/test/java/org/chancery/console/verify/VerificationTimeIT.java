@@ -62,7 +62,11 @@ class VerificationTimeIT {
     @ParameterizedTest
     @ValueSource(strings = {"plain.test", "secure.test"})
     void measuresVerificationTime(String host) {
-        measure(host, "receipt", CheckpointSignersFixture.utf8(genuine.receipts.getFirst().text()), false);
+        measure(
+                host,
+                "receipt",
+                CheckpointSignersFixture.utf8(genuine.receipts.getFirst().text()),
+                false);
         measure(host, "page of a case", CheckpointSignersFixture.utf8(genuine.html()), true);
     }
 

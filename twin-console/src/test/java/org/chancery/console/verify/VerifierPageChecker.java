@@ -39,7 +39,9 @@ final class VerifierPageChecker {
                         .setFullPage(true)
                         .setAnimations(ScreenshotAnimations.DISABLED));
             }
-            List<String> violations = scheme == ColorScheme.DARK ? AxeScanner.findContrastViolations(page) : AxeScanner.findViolations(page);
+            List<String> violations = scheme == ColorScheme.DARK
+                    ? AxeScanner.findContrastViolations(page)
+                    : AxeScanner.findViolations(page);
             violations.forEach(rule -> problems.add(variant + ": " + rule));
         }
         Object wider = page.evaluate("document.documentElement.scrollWidth - document.documentElement.clientWidth");

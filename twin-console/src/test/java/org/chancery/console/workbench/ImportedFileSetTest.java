@@ -56,13 +56,15 @@ class ImportedFileSetTest {
     void serviceIsTheProcessThatIsAppliedFor() throws Exception {
         String called = PROCESS.replace("\"stall\"", "\"called\"").replace("camunda:formRef=", "camunda:other=");
 
-        assertThat(ImportedFileSet.EMPTY.with("a.bpmn", bytes(called)).serviceKey()).contains("called");
+        assertThat(ImportedFileSet.EMPTY.with("a.bpmn", bytes(called)).serviceKey())
+                .contains("called");
         assertThat(ImportedFileSet.EMPTY
                         .with("a.bpmn", bytes(called))
                         .with("b.bpmn", bytes(PROCESS))
                         .serviceKey())
                 .contains("stall");
-        assertThat(ImportedFileSet.EMPTY.with("a.bpmn", bytes("<no")).serviceKey()).isEmpty();
+        assertThat(ImportedFileSet.EMPTY.with("a.bpmn", bytes("<no")).serviceKey())
+                .isEmpty();
     }
 
     @Test
@@ -73,7 +75,8 @@ class ImportedFileSetTest {
                 .containsOnlyKeys("a.form");
         assertThatThrownBy(() -> ImportedFileSet.EMPTY.with("a.zip", zip(Map.of("x/a.form", "", "y/a.form", ""))))
                 .hasMessage("twice");
-        assertThatThrownBy(() -> ImportedFileSet.EMPTY.with("a.zip", zip(Map.of("bomb", "0".repeat(DraftService.MAX_TOTAL_BYTES + 1)))))
+        assertThatThrownBy(() -> ImportedFileSet.EMPTY.with(
+                        "a.zip", zip(Map.of("bomb", "0".repeat(DraftService.MAX_TOTAL_BYTES + 1)))))
                 .hasMessage("too-large");
         assertThatThrownBy(() -> ImportedFileSet.EMPTY.with("a.zip", bytes("no archive")))
                 .hasMessage("archive");

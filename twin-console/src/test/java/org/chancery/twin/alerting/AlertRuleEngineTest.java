@@ -23,8 +23,8 @@ import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.engine.Actor;
 import org.chancery.engine.AlertService;
 import org.chancery.engine.AlertService.Alert;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
@@ -33,16 +33,16 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.TextHash;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
 import org.chancery.twin.AlertEvidence;
+import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestFault;
-import org.chancery.twin.TwinJournal;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
-import org.chancery.twin.TwinFixture;
 import org.chancery.twin.TwinConfig;
+import org.chancery.twin.TwinEvent;
+import org.chancery.twin.TwinFixture;
+import org.chancery.twin.TwinJournal;
 import org.chancery.twin.rdf.JenaKnowledgeGraph;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,13 +112,17 @@ class AlertRuleEngineTest {
         startRuleEngine();
         Alert alert = awaitAlertWithCase(corridor);
 
-        AlertEvidence evidence = AlertEvidence.find(twin.readModel(TWIN), alert.evidence()).orElseThrow();
+        AlertEvidence evidence =
+                AlertEvidence.find(twin.readModel(TWIN), alert.evidence()).orElseThrow();
         assertThat(evidence.readings())
                 .singleElement()
                 .satisfies(series -> assertThat(series.readings())
                         .hasSize(5)
-                        .allMatch(reading -> reading.value().equals(70.0) && reading.quality() == ReadingQuality.TRUSTED));
-        assertThat(evidence.neighbours()).extracting(AlertEvidence.Series::device).containsExactly(neighbour("restart"));
+                        .allMatch(reading ->
+                                reading.value().equals(70.0) && reading.quality() == ReadingQuality.TRUSTED));
+        assertThat(evidence.neighbours())
+                .extracting(AlertEvidence.Series::device)
+                .containsExactly(neighbour("restart"));
         assertThat(evidence.table().outputs()).containsEntry("rule", "congestion");
         assertThat(evidence.toEvent().key()).isEqualTo(alert.evidence());
 
@@ -151,7 +155,8 @@ class AlertRuleEngineTest {
         ruleEngine.close();
         List<String> members = List.of(detector("failover"));
         String id = alerts.raise(
-                TWIN, new AlertService.Breach("congestion", corridor, members, 2, 70, 35, TextHash.of(""), "ctt", corridor));
+                TWIN,
+                new AlertService.Breach("congestion", corridor, members, 2, 70, 35, TextHash.of(""), "ctt", corridor));
         startRuleEngine();
         twin.becomeLeader();
         assertThat(awaitAlertWithCase(corridor).id()).isEqualTo(id);
@@ -190,10 +195,12 @@ class AlertRuleEngineTest {
         assertThat(alert.threshold()).isEqualTo(100);
 
         deploy(shipped.replace(">150<", ">200<"));
-        assertThat(awaitValue(ruleEngine::tableErrors, problems -> !problems.isEmpty()).get("cte-watch"))
+        assertThat(awaitValue(ruleEngine::tableErrors, problems -> !problems.isEmpty())
+                        .get("cte-watch"))
                 .contains("version 3, row watch-pollution");
         AlertEvidence evidence = AlertEvidence.find(
-                        twin.readModel(), awaitAlertWithCase(createDistrictWithAqi("south", 120)).evidence())
+                        twin.readModel(),
+                        awaitAlertWithCase(createDistrictWithAqi("south", 120)).evidence())
                 .orElseThrow();
         assertThat(evidence.table().version()).isEqualTo(2);
     }
@@ -210,16 +217,19 @@ class AlertRuleEngineTest {
                 default -> new EngineException.NotFound("decision", "cte-watch");
             };
         });
-        Engine standby = stub(Engine.class, (self, method, arguments) -> new CityServices(null, alerts, starting, null));
+        Engine standby =
+                stub(Engine.class, (self, method, arguments) -> new CityServices(null, alerts, starting, null));
         TwinJournal following = stub(
                 TwinJournal.class,
                 (self, method, arguments) -> method.getName().equals("subscribe") ? (AutoCloseable) () -> {} : false);
-        try (AlertRuleEngine early = new AlertRuleEngine(new TwinConfig(Path.of(""), clock), standby, following, twin.readModel(), graph)) {
+        try (AlertRuleEngine early =
+                new AlertRuleEngine(new TwinConfig(Path.of(""), clock), standby, following, twin.readModel(), graph)) {
             awaitValue(calls::get, times -> times > AlertCaseType.values().length);
             assertThat(early.tableErrors()).isEmpty();
 
             clock.set(clock.instant().plus(Duration.ofMinutes(3)));
-            assertThat(awaitValue(early::tableErrors, problems -> !problems.isEmpty())).containsOnlyKeys("cte-watch");
+            assertThat(awaitValue(early::tableErrors, problems -> !problems.isEmpty()))
+                    .containsOnlyKeys("cte-watch");
         }
     }
 
@@ -236,13 +246,20 @@ class AlertRuleEngineTest {
                 new IngestFault(meter.id(), IngestFault.Kind.REPLAY, CLOCK.instant(), 5, Map.of()));
         Alert alert = awaitAlertWithCase(meter.id());
         assertThat(alert.value()).isEqualTo(5);
-        assertThat(twin.readModel().document(AlertEvidence.COLLECTION, alert.evidence()).orElseThrow())
+        assertThat(twin.readModel()
+                        .document(AlertEvidence.COLLECTION, alert.evidence())
+                        .orElseThrow())
                 .contains("REPLAY")
                 .doesNotContain("4711.25");
 
         BreachDetector next = new BreachDetector(
-                AlertRuleTables.EMPTY, twin.readModel().now()::entity, twin.config().zone(), CLOCK.instant());
-        assertThat(new WindowBackfiller(twin.readModel()).backfill(next, CLOCK.instant()).toString())
+                AlertRuleTables.EMPTY,
+                twin.readModel().now()::entity,
+                twin.config().zone(),
+                CLOCK.instant());
+        assertThat(new WindowBackfiller(twin.readModel())
+                        .backfill(next, CLOCK.instant())
+                        .toString())
                 .as("nor in the memory of a watch that begins anew")
                 .doesNotContain("4711.25");
         assertThat(next.device(meter.id()).orElseThrow().lastSeen()).isNotNull();
@@ -264,7 +281,8 @@ class AlertRuleEngineTest {
         for (int minute = 0; minute < minutes; minute++) {
             CLOCK.set(CLOCK.instant().plusSeconds(60));
             twin.append(Stream.of(detector(name), neighbour(name))
-                    .flatMap(id -> Stream.of(reading(id, CityVocabulary.OCCUPANCY, level), reading(id, CityVocabulary.QUEUE, level)))
+                    .flatMap(id -> Stream.of(
+                            reading(id, CityVocabulary.OCCUPANCY, level), reading(id, CityVocabulary.QUEUE, level)))
                     .toArray(TwinEvent[]::new));
         }
     }
@@ -272,7 +290,8 @@ class AlertRuleEngineTest {
     /** Creates a district whose station has reported this index for half an hour. */
     private static String createDistrictWithAqi(String name, double index) {
         CityEntity district = CityEntity.of(CityVocabulary.DISTRICT, name);
-        CityEntity station = CityEntity.of(CityVocabulary.AIR_STATION, name).withRelationship(CityVocabulary.IN_DISTRICT, List.of(district.id()));
+        CityEntity station = CityEntity.of(CityVocabulary.AIR_STATION, name)
+                .withRelationship(CityVocabulary.IN_DISTRICT, List.of(district.id()));
         twin.describe(List.of(district, station));
         List<TwinEvent> readings = new ArrayList<>();
         for (int minute = 0; minute < 30; minute++) {

@@ -17,11 +17,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.twin.AlertDryRun.Alert;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestFault;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinEvent;
 import org.junit.jupiter.api.Test;
 
 /** Evaluates the bundled alert tables on readings, minute by minute from noon in Shanghai. */
@@ -38,7 +38,8 @@ class ShippedAlertRulesTest {
 
     @Test
     void entryDetectorsOfOneCorridorShareAnAlertAndOthersRaiseNone() {
-        List<String> detectors = List.of(entryDetector("west"), entryDetector("east"), device(CityVocabulary.DETECTOR, "inner"));
+        List<String> detectors =
+                List.of(entryDetector("west"), entryDetector("east"), device(CityVocabulary.DETECTOR, "inner"));
         assertThat(run(10, minute -> detectors.stream().flatMap(id -> traffic(id, 80, ReadingQuality.TRUSTED))))
                 .containsExactly(new Alert("congestion", CORRIDOR, detectors.subList(0, 2), true));
         assertThat(run(10, minute -> detectors.stream().flatMap(id -> traffic(id, 0, ReadingQuality.TRUSTED))))
@@ -59,7 +60,9 @@ class ShippedAlertRulesTest {
                                 traffic(stuck, 90, ReadingQuality.STUCK),
                                 traffic(drifting, 90, ReadingQuality.DRIFTING),
                                 traffic(shifted, 90, ReadingQuality.CLOCK_SHIFTED),
-                                Stream.of(fault(shifted, IngestFault.Kind.CLOCK_SHIFT), fault(replayed, IngestFault.Kind.REPLAY)))
+                                Stream.of(
+                                        fault(shifted, IngestFault.Kind.CLOCK_SHIFT),
+                                        fault(replayed, IngestFault.Kind.REPLAY)))
                         .flatMap(events -> events));
         assertThat(allRaised)
                 .extracting(Alert::rule, Alert::subject)
@@ -98,7 +101,10 @@ class ShippedAlertRulesTest {
                 20,
                 minute -> Stream.of(shop, home)
                         .map(id -> reading(
-                                id, CityVocabulary.ENERGY, 500.0 - minute, minute == 0 ? ReadingQuality.TRUSTED : ReadingQuality.IMPOSSIBLE)));
+                                id,
+                                CityVocabulary.ENERGY,
+                                500.0 - minute,
+                                minute == 0 ? ReadingQuality.TRUSTED : ReadingQuality.IMPOSSIBLE)));
         assertThat(allRaised).containsExactly(new Alert("meter-backwards", shop, List.of(shop), true));
     }
 
@@ -113,7 +119,8 @@ class ShippedAlertRulesTest {
                 150,
                 minute -> IntStream.range(0, signs.size())
                         .filter(sign -> minute <= sign / 60 || sign > 0 && minute >= 60 + sign / 30)
-                        .mapToObj(sign -> reading(signs.get(sign), CityVocabulary.MESSAGE, "blank", ReadingQuality.TRUSTED)));
+                        .mapToObj(sign ->
+                                reading(signs.get(sign), CityVocabulary.MESSAGE, "blank", ReadingQuality.TRUSTED)));
         assertThat(after).containsExactly(new Alert("silent", signs.getFirst(), signs.subList(0, 1), true));
         assertThat(allRaised.stream().filter(alert -> !after.contains(alert)))
                 .isNotEmpty()
@@ -129,7 +136,8 @@ class ShippedAlertRulesTest {
                 60,
                 minute -> IntStream.range(0, signs.size())
                         .filter(sign -> minute <= sign / 5)
-                        .mapToObj(sign -> reading(signs.get(sign), CityVocabulary.MESSAGE, "blank", ReadingQuality.TRUSTED)));
+                        .mapToObj(sign ->
+                                reading(signs.get(sign), CityVocabulary.MESSAGE, "blank", ReadingQuality.TRUSTED)));
         assertThat(allRaised).isNotEmpty().noneMatch(Alert::opensCase);
     }
 
@@ -186,12 +194,14 @@ class ShippedAlertRulesTest {
     }
 
     private Stream<TwinEvent> traffic(String detector, double level, ReadingQuality quality) {
-        return Stream.of(CityVocabulary.OCCUPANCY, CityVocabulary.QUEUE).map(attribute -> reading(detector, attribute, level, quality));
+        return Stream.of(CityVocabulary.OCCUPANCY, CityVocabulary.QUEUE)
+                .map(attribute -> reading(detector, attribute, level, quality));
     }
 
     private Stream<TwinEvent> lamp(String id, String position, double power) {
         return Stream.of(
-                reading(id, CityVocabulary.SWITCH, position, ReadingQuality.TRUSTED), reading(id, CityVocabulary.POWER, power, ReadingQuality.TRUSTED));
+                reading(id, CityVocabulary.SWITCH, position, ReadingQuality.TRUSTED),
+                reading(id, CityVocabulary.POWER, power, ReadingQuality.TRUSTED));
     }
 
     private TwinEvent reading(String device, String attribute, Object value, ReadingQuality quality) {

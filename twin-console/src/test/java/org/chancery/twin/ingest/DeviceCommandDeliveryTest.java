@@ -24,11 +24,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.chancery.engine.EngineException;
-import org.chancery.twin.DeviceCommandService;
-import org.chancery.twin.IngestConfig;
-import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.DeviceCommand;
+import org.chancery.twin.DeviceCommandService;
 import org.chancery.twin.DeviceUplink;
+import org.chancery.twin.IngestConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,7 +112,8 @@ class DeviceCommandDeliveryTest {
     @Test
     void nextLeaderContinuesWithAnOrderAndTheDeviceCarriesItOutOnce() {
         List<Mqtt5AsyncClient> clients = new CopyOnWriteArrayList<>();
-        DeviceCommandHandler signal = new DeviceCommandHandler(fixture.keys, fixture.clock, line -> IngestFixture.publish(clients.getLast(), GATEWAY, line));
+        DeviceCommandHandler signal = new DeviceCommandHandler(
+                fixture.keys, fixture.clock, line -> IngestFixture.publish(clients.getLast(), GATEWAY, line));
         signal.setActuator(acceptingActuator);
         listen(clients, signal);
         CompletableFuture<DeviceCommand> first = sendCommand("1", "peak");
@@ -124,7 +125,8 @@ class DeviceCommandDeliveryTest {
         CompletableFuture<DeviceCommand> again = sendCommand("1", "peak");
         for (int number = 1; !again.isDone(); number++) {
             fixture.advanceClock(Duration.ofMillis(1));
-            String shown = fixture.report(SIGNAL, number, fixture.clock.instant(), Map.of(CityVocabulary.PROGRAMME, "peak"));
+            String shown =
+                    fixture.report(SIGNAL, number, fixture.clock.instant(), Map.of(CityVocabulary.PROGRAMME, "peak"));
             IngestFixture.publish(clients.getLast(), GATEWAY, shown).join();
         }
 
@@ -158,12 +160,19 @@ class DeviceCommandDeliveryTest {
 
         assertThat(executed).containsExactly("peak", "normal");
         assertThat(List.of(DeviceMessage.parse(answers.getLast()).orElseThrow().message()))
-                .extracting(DeviceMessage::number, line -> line.content().orElseThrow().get("reason"))
+                .extracting(
+                        DeviceMessage::number,
+                        line -> line.content().orElseThrow().get("reason"))
                 .containsExactly(tuple(4L, "lapsed"));
     }
 
     private String signedCommand(long number, String value, Instant expires) {
-        return DeviceMessage.of(DeviceMessage.Kind.ORDER, SIGNAL, number, expires, Map.of("attribute", CityVocabulary.PROGRAMME, "value", value))
+        return DeviceMessage.of(
+                        DeviceMessage.Kind.ORDER,
+                        SIGNAL,
+                        number,
+                        expires,
+                        Map.of("attribute", CityVocabulary.PROGRAMME, "value", value))
                 .sign(fixture.keys.get(SIGNAL));
     }
 
@@ -172,7 +181,8 @@ class DeviceCommandDeliveryTest {
         clients.getLast()
                 .subscribeWith()
                 .topicFilter(DeviceMessage.DOWNLINK_TOPIC_PREFIX + GATEWAY)
-                .callback(command -> DeviceMessage.split(command.getPayloadAsBytes()).forEach(signal::handle))
+                .callback(command ->
+                        DeviceMessage.split(command.getPayloadAsBytes()).forEach(signal::handle))
                 .executor(Runnable::run)
                 .send()
                 .join();
@@ -186,7 +196,8 @@ class DeviceCommandDeliveryTest {
 
     private void reportProgramme(DeviceUplink uplink, String programme) {
         fixture.advanceClock(Duration.ofSeconds(1));
-        uplink.report(List.of(new DeviceUplink.Report(SIGNAL, fixture.clock.instant(), Map.of(CityVocabulary.PROGRAMME, programme))));
+        uplink.report(List.of(
+                new DeviceUplink.Report(SIGNAL, fixture.clock.instant(), Map.of(CityVocabulary.PROGRAMME, programme))));
     }
 
     private CompletableFuture<DeviceCommand> sendCommand(String id, String programme) {

@@ -33,12 +33,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.chancery.twin.IngestFault;
-import org.chancery.twin.IngestConfig;
-import org.chancery.twin.ReadingQuality;
-import org.chancery.twin.SensorReading;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceUplink;
+import org.chancery.twin.IngestConfig;
+import org.chancery.twin.IngestFault;
+import org.chancery.twin.ReadingQuality;
+import org.chancery.twin.SensorReading;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +57,8 @@ class DeviceIngestTest {
 
     @BeforeEach
     void setUp(@TempDir Path directory) {
-        fixture = new IngestFixture(directory, new IngestConfig(IngestConfig.DEFAULT.broker(), Duration.ofMinutes(2), CAPACITY));
+        fixture = new IngestFixture(
+                directory, new IngestConfig(IngestConfig.DEFAULT.broker(), Duration.ofMinutes(2), CAPACITY));
         gateway = fixture.connect(GATEWAY);
     }
 
@@ -119,7 +120,10 @@ class DeviceIngestTest {
                 fixture.occupancy(A, 1, 10));
 
         assertThat(fixture.faults())
-                .extracting(IngestFault::device, IngestFault::kind, fault -> fault.details().get("why"))
+                .extracting(
+                        IngestFault::device,
+                        IngestFault::kind,
+                        fault -> fault.details().get("why"))
                 .containsExactly(
                         tuple(A, FORGED, "mac"),
                         tuple(GATEWAY, MALFORMED, "line"),
@@ -127,14 +131,21 @@ class DeviceIngestTest {
                         tuple(C, MALFORMED, "values"),
                         tuple("", UNKNOWN_DEVICE, "not-enrolled"),
                         tuple("undescribed", UNKNOWN_DEVICE, "not-described"));
-        assertThat(fixture.committedEvents(SensorReading.class)).extracting(SensorReading::value).containsExactly(10.0);
+        assertThat(fixture.committedEvents(SensorReading.class))
+                .extracting(SensorReading::value)
+                .containsExactly(10.0);
     }
 
     @Test
     void deviceNeitherSpeaksForAnotherNorListensToIt() {
-        assertThatThrownBy(() -> fixture.connect(A, fixture.keys.get(B).password())).hasMessageContaining("BAD_USER_NAME");
+        assertThatThrownBy(() -> fixture.connect(A, fixture.keys.get(B).password()))
+                .hasMessageContaining("BAD_USER_NAME");
         Mqtt5AsyncClient device = fixture.connect(A);
-        for (String filter : List.of("#", DeviceMessage.DOWNLINK_TOPIC_PREFIX + "+", DeviceMessage.DOWNLINK_TOPIC_PREFIX + B, DeviceMessage.UPLINK_TOPIC_PREFIX + B)) {
+        for (String filter : List.of(
+                "#",
+                DeviceMessage.DOWNLINK_TOPIC_PREFIX + "+",
+                DeviceMessage.DOWNLINK_TOPIC_PREFIX + B,
+                DeviceMessage.UPLINK_TOPIC_PREFIX + B)) {
             assertThatThrownBy(() ->
                             device.subscribeWith().topicFilter(filter).send().join())
                     .as(filter)
@@ -146,7 +157,8 @@ class DeviceIngestTest {
         }
         publish(device, A, fixture.occupancy(B, 1, 10)).join();
         Mqtt5AsyncClient impostor = fixture.connect(C);
-        assertThatThrownBy(() -> publish(impostor, B, fixture.occupancy(B, 1, 10)).join())
+        assertThatThrownBy(
+                        () -> publish(impostor, B, fixture.occupancy(B, 1, 10)).join())
                 .rootCause()
                 .isInstanceOfSatisfying(
                         Mqtt5DisconnectException.class,
@@ -155,7 +167,10 @@ class DeviceIngestTest {
 
         await("three are told", () -> fixture.faults().size() == 3);
         assertThat(fixture.faults())
-                .extracting(IngestFault::device, IngestFault::kind, fault -> fault.details().get("why"))
+                .extracting(
+                        IngestFault::device,
+                        IngestFault::kind,
+                        fault -> fault.details().get("why"))
                 .containsExactly(
                         tuple("", FORGED, "login"), tuple(A, FORGED, "other-sender"), tuple(C, FORGED, "other-topic"));
         assertThat(fixture.committedEvents(SensorReading.class)).isEmpty();
@@ -212,7 +227,8 @@ class DeviceIngestTest {
         send(backdatedReport(A, 3, 5), backdatedReport(B, 3, 5));
 
         assertThat(qualities(A)).endsWith(ReadingQuality.TRUSTED, ReadingQuality.LATE);
-        assertThat(qualities(B)).containsExactly(ReadingQuality.TRUSTED, ReadingQuality.CLOCK_SHIFTED, ReadingQuality.CLOCK_SHIFTED);
+        assertThat(qualities(B))
+                .containsExactly(ReadingQuality.TRUSTED, ReadingQuality.CLOCK_SHIFTED, ReadingQuality.CLOCK_SHIFTED);
     }
 
     @Test
@@ -255,7 +271,12 @@ class DeviceIngestTest {
         fixture.advanceClock(Duration.ofMinutes(30));
 
         send(clockMessage(A, 4, fixture.clock.instant()), backdatedReport(A, 2, 50));
-        send(backdatedReport(A, 3, 40), backdatedReport(A, 4, 70), backdatedReport(A, 5, 30), fixture.occupancy(A, 6, 10), first);
+        send(
+                backdatedReport(A, 3, 40),
+                backdatedReport(A, 4, 70),
+                backdatedReport(A, 5, 30),
+                fixture.occupancy(A, 6, 10),
+                first);
         assertThat(qualities(A))
                 .as("one is older than what was believed before it, one was measured after the clock was shown")
                 .containsExactly(
@@ -267,7 +288,11 @@ class DeviceIngestTest {
                         ReadingQuality.TRUSTED);
         assertThat(faults()).containsOnly(LATE, CLOCK_SHIFT, REPLAY);
 
-        send(clockMessage(B, 2, fixture.clock.instant().minusSeconds(600)), backdatedReport(B, 2, 40), old, backdatedReport(C, 2, 40));
+        send(
+                clockMessage(B, 2, fixture.clock.instant().minusSeconds(600)),
+                backdatedReport(B, 2, 40),
+                old,
+                backdatedReport(C, 2, 40));
         assertThat(qualities(B)).as("a slow clock").endsWith(ReadingQuality.CLOCK_SHIFTED);
         assertThat(qualities(C)).as("a copy of an old line").endsWith(ReadingQuality.CLOCK_SHIFTED);
     }
@@ -296,13 +321,18 @@ class DeviceIngestTest {
         send(old, fixture.occupancy(A, 1, 11), fixture.occupancy(B, 1, 11));
 
         assertThat(faults()).containsExactly(FORGED, UNKNOWN_DEVICE);
-        assertThat(fixture.committedEvents(SensorReading.class)).extracting(SensorReading::sequence).containsExactly(1L, 10_000_000_001L);
+        assertThat(fixture.committedEvents(SensorReading.class))
+                .extracting(SensorReading::sequence)
+                .containsExactly(1L, 10_000_000_001L);
     }
 
     @Test
     void afterAFailoverWhatIsDeliveredAgainIsNeitherAnAttackNorASecondReading() {
         String[] unacknowledged = {
-            fixture.occupancy(A, 1, 10), fixture.occupancy(B, 1, 10), fixture.occupancy(B, 2, 900), fixture.occupancy(C, 1, 900)
+            fixture.occupancy(A, 1, 10),
+            fixture.occupancy(B, 1, 10),
+            fixture.occupancy(B, 2, 900),
+            fixture.occupancy(C, 1, 900)
         };
         send(unacknowledged);
 
@@ -325,7 +355,10 @@ class DeviceIngestTest {
     void nextLeaderKnowsWhatNeighboursSaidAndWhatIsStuck() {
         for (int minute = 1; minute <= 16; minute++) {
             fixture.advanceClock(MINUTE);
-            send(fixture.occupancy(A, minute, minute), fixture.occupancy(B, minute, minute), fixture.occupancy(C, minute, 7.5));
+            send(
+                    fixture.occupancy(A, minute, minute),
+                    fixture.occupancy(B, minute, minute),
+                    fixture.occupancy(C, minute, 7.5));
         }
         fixture.failOver();
         gateway = fixture.connect(GATEWAY);
@@ -363,11 +396,12 @@ class DeviceIngestTest {
     @Test
     void gatewayOutlastsTheLossOfTheQuorum() {
         try (DeviceUplink uplink = fixture.pipeline.connectGateway(ADMIN, "bench", List.of(A), fixture.clock)) {
-            uplink.report(List.of(new DeviceUplink.Report(A, fixture.clock.instant(), Map.of(CityVocabulary.OCCUPANCY, 10))));
+            uplink.report(
+                    List.of(new DeviceUplink.Report(A, fixture.clock.instant(), Map.of(CityVocabulary.OCCUPANCY, 10))));
             fixture.twin.loseQuorum();
             fixture.advanceClock(MINUTE);
-            CompletableFuture<?> second = CompletableFuture.runAsync(() ->
-                    uplink.report(List.of(new DeviceUplink.Report(A, fixture.clock.instant(), Map.of(CityVocabulary.OCCUPANCY, 11)))));
+            CompletableFuture<?> second = CompletableFuture.runAsync(() -> uplink.report(List.of(
+                    new DeviceUplink.Report(A, fixture.clock.instant(), Map.of(CityVocabulary.OCCUPANCY, 11)))));
             await("it stands down", () -> !fixture.pipeline.status().accepting());
             assertThat(second).isNotDone();
             fixture.twin.becomeLeader();

@@ -45,7 +45,11 @@ public final class FakeRoadsideGateway implements AutoCloseable {
     private int attempts;
 
     /** @param issued the keys of the gateway and its devices */
-    public FakeRoadsideGateway(List<BrokerEndpoint> endpoints, Map<String, String> issued, InstantSource clock, DeviceUplink.Actuator actuator) {
+    public FakeRoadsideGateway(
+            List<BrokerEndpoint> endpoints,
+            Map<String, String> issued,
+            InstantSource clock,
+            DeviceUplink.Actuator actuator) {
         this.endpoints = endpoints;
         issued.forEach((id, key) -> keys.put(id, new DeviceKey(key)));
         commandHandler = new DeviceCommandHandler(keys, clock, unacknowledged::add);
@@ -55,7 +59,11 @@ public final class FakeRoadsideGateway implements AutoCloseable {
     public void report(List<DeviceUplink.Report> reports) {
         unacknowledged.add(reports.stream()
                 .map(it -> DeviceMessage.of(
-                        DeviceMessage.Kind.REPORT, it.device(), sequences.merge(it.device(), 1L, Long::sum), it.at(), it.values()))
+                        DeviceMessage.Kind.REPORT,
+                        it.device(),
+                        sequences.merge(it.device(), 1L, Long::sum),
+                        it.at(),
+                        it.values()))
                 .map(line -> line.sign(keys.get(line.device())))
                 .collect(Collectors.joining("\n")));
     }
@@ -78,7 +86,8 @@ public final class FakeRoadsideGateway implements AutoCloseable {
             inFlight = null;
         }
         for (String command; (command = commands.poll()) != null; ) {
-            if (!unreachable.contains(DeviceMessage.parse(command).orElseThrow().message().device())) {
+            if (!unreachable.contains(
+                    DeviceMessage.parse(command).orElseThrow().message().device())) {
                 commandHandler.handle(command);
             }
         }

@@ -25,13 +25,13 @@ import java.util.stream.Stream;
 import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.engine.Actor;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.IngestFault;
-import org.chancery.twin.IngestConfig;
-import org.chancery.twin.TwinJournal;
-import org.chancery.twin.SensorReading;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.IngestConfig;
+import org.chancery.twin.IngestFault;
+import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinFixture;
+import org.chancery.twin.TwinJournal;
 
 /** Three neighbouring detectors and a signal, all enrolled, with a real journal and an ingest pipeline per node. */
 final class IngestFixture implements AutoCloseable {
@@ -84,7 +84,8 @@ final class IngestFixture implements AutoCloseable {
 
     private void open() {
         resources.add(twin);
-        pipeline = IngestPipeline.open(config, directory, devices, new RecordingJournal(twin.journal()), twin.readModel(), clock);
+        pipeline = IngestPipeline.open(
+                config, directory, devices, new RecordingJournal(twin.journal()), twin.readModel(), clock);
         resources.add(pipeline);
         await("it takes messages", () -> pipeline.status().accepting());
     }
@@ -129,7 +130,8 @@ final class IngestFixture implements AutoCloseable {
     }
 
     String report(String device, long number, Instant at, Map<String, ?> values) {
-        return DeviceMessage.of(DeviceMessage.Kind.REPORT, device, number, at, values).sign(keys.get(device));
+        return DeviceMessage.of(DeviceMessage.Kind.REPORT, device, number, at, values)
+                .sign(keys.get(device));
     }
 
     void advanceClock(Duration span) {

@@ -20,12 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
-import org.chancery.twin.IngestFault;
-import org.chancery.twin.IngestConfig;
-import org.chancery.twin.DeviceCommand;
-import org.chancery.twin.SensorReading;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.DeviceUplink;
+import org.chancery.twin.IngestConfig;
+import org.chancery.twin.IngestFault;
+import org.chancery.twin.SensorReading;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,8 +46,11 @@ class MosquittoInteropTest {
     void documentedLinesOfShellReportInBothVersionsAndOrdersArrive() throws Exception {
         try (IngestFixture fixture = new IngestFixture(directory, IngestConfig.DEFAULT)) {
             String key = fixture.devices.issueKeys(ADMIN, List.of(A), "").get(A);
-            CompletableFuture.runAsync(() -> fixture.pipeline.execute("1", "case", A, "mode", "test", Duration.ofHours(1)));
-            await("the key is known", () -> !fixture.committedEvents(DeviceCommand.class).isEmpty());
+            CompletableFuture.runAsync(
+                    () -> fixture.pipeline.execute("1", "case", A, "mode", "test", Duration.ofHours(1)));
+            await(
+                    "the key is known",
+                    () -> !fixture.committedEvents(DeviceCommand.class).isEmpty());
 
             for (String version : VERSIONS) {
                 fixture.advanceClock(Duration.ofSeconds(1));
@@ -57,8 +60,11 @@ class MosquittoInteropTest {
                     .extracting(SensorReading::attribute, SensorReading::value)
                     .containsExactly(tuple(CityVocabulary.OCCUPANCY, 12.5), tuple(CityVocabulary.OCCUPANCY, 12.5));
 
-            String received =
-                    run(fixture, key, "mqttv311", documentedScript().lines().findFirst().orElseThrow() + """
+            String received = run(
+                    fixture,
+                    key,
+                    "mqttv311",
+                    documentedScript().lines().findFirst().orElseThrow() + """
 
                     mosquitto_sub -V "$VERSION" -h "$HOST" -p "$PORT" --cafile "$CERTIFICATE" -q 1 -C 1 \
                         -u "$DEVICE" -P "$(mac login)" -t "chancery/down/$DEVICE"
@@ -78,7 +84,8 @@ class MosquittoInteropTest {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("mosquitto.log").toFile())
                 .start();
-        try (IngestFixture fixture = new IngestFixture(directory, new IngestConfig(external, Duration.ofMinutes(2), 100));
+        try (IngestFixture fixture =
+                        new IngestFixture(directory, new IngestConfig(external, Duration.ofMinutes(2), 100));
                 DeviceUplink uplink = fixture.pipeline.connectGateway(ADMIN, "bench", List.of(SIGNAL), fixture.clock)) {
             String key = fixture.devices.issueKeys(ADMIN, List.of(A), "").get(A);
             shell("mosquitto_passwd -b passwords device " + new DeviceKey(key).password() + " && kill -HUP "
@@ -98,7 +105,8 @@ class MosquittoInteropTest {
                     .isEqualTo("manual-control");
 
             fixture.commits.acquireUninterruptibly();
-            uplink.report(List.of(new DeviceUplink.Report(SIGNAL, fixture.clock.instant(), Map.of(CityVocabulary.PROGRAMME, "normal"))));
+            uplink.report(List.of(new DeviceUplink.Report(
+                    SIGNAL, fixture.clock.instant(), Map.of(CityVocabulary.PROGRAMME, "normal"))));
             await("the leader is about to commit it", fixture.commits::hasQueuedThreads);
             fixture.twin.loseQuorum();
             fixture.commits.release();

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Random;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import org.chancery.twin.IngestFault;
 import org.chancery.twin.IngestConfig;
+import org.chancery.twin.IngestFault;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -69,7 +69,8 @@ class MqttWireProtocolTest {
 
     @Test
     void propertiesThatReachBeyondTheirPacketAreNotWaitedFor() throws IOException {
-        assertThat(disconnectReason(packet(0x30, text(DeviceMessage.UPLINK_TOPIC_PREFIX + A), HEX.parseHex("ffffff7f"))))
+        assertThat(disconnectReason(
+                        packet(0x30, text(DeviceMessage.UPLINK_TOPIC_PREFIX + A), HEX.parseHex("ffffff7f"))))
                 .isEqualTo("81");
     }
 
@@ -86,7 +87,9 @@ class MqttWireProtocolTest {
         assertThat(disconnectReason(packet(0x30, topic, HEX.parseHex("03230001"))))
                 .as("an alias, 3.3.2.3.4")
                 .isEqualTo("94");
-        assertThat(disconnectReason(HEX.parseHex("3080808001"))).as("2 MB, 3.2.2.3.6").isEqualTo("95");
+        assertThat(disconnectReason(HEX.parseHex("3080808001")))
+                .as("2 MB, 3.2.2.3.6")
+                .isEqualTo("95");
         assertThat(disconnectReason(HEX.parseHex("82808001")))
                 .as("a subscription of 16 KB")
                 .isEqualTo("95");
@@ -96,7 +99,9 @@ class MqttWireProtocolTest {
         assertThat(disconnectReason(packet(0x82, id, NO_PROPERTIES)))
                 .as("no filter, 3.8.3")
                 .isEqualTo("82");
-        assertThat(disconnectReason(connectPacket(A, "again", 0))).as("a second CONNECT, 3.1").isEqualTo("82");
+        assertThat(disconnectReason(connectPacket(A, "again", 0)))
+                .as("a second CONNECT, 3.1")
+                .isEqualTo("82");
     }
 
     @Test
@@ -148,7 +153,12 @@ class MqttWireProtocolTest {
         Random random = new Random(seed);
         byte[] properties = HEX.parseHex("0c" + "0200000005" + "26000161000162");
         List<byte[]> validPackets = List.of(
-                packet(0x32, text(DeviceMessage.UPLINK_TOPIC_PREFIX + A), new byte[] {0, 1}, properties, "no report".getBytes(UTF_8)),
+                packet(
+                        0x32,
+                        text(DeviceMessage.UPLINK_TOPIC_PREFIX + A),
+                        new byte[] {0, 1},
+                        properties,
+                        "no report".getBytes(UTF_8)),
                 packet(0x82, new byte[] {0, 1, 0}, text(DeviceMessage.DOWNLINK_TOPIC_PREFIX + A), new byte[] {1}),
                 packet(0xa2, new byte[] {0, 1, 0}, text(DeviceMessage.DOWNLINK_TOPIC_PREFIX + A)),
                 packet(0x40, new byte[] {0, 1, 0}, properties));

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.DeviceCommand.Stage;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,7 +33,8 @@ class PendingDeviceCommandTest {
     void readingAfterTheAnswerConfirmsOnlyIfTrusted(ReadingQuality quality) {
         receiveResponse("applied");
         receiveReading(CityVocabulary.PROGRAMME, "peak", LATER, quality);
-        assertThat(pending.command().stage()).isEqualTo(quality == ReadingQuality.TRUSTED ? Stage.CONFIRMED : Stage.APPLIED);
+        assertThat(pending.command().stage())
+                .isEqualTo(quality == ReadingQuality.TRUSTED ? Stage.CONFIRMED : Stage.APPLIED);
     }
 
     @ParameterizedTest
@@ -42,7 +43,8 @@ class PendingDeviceCommandTest {
         receiveResponse("acknowledged");
         receiveReading(CityVocabulary.PROGRAMME, "peak", LATER, quality);
         receiveResponse("applied");
-        assertThat(pending.command().stage()).isEqualTo(quality == ReadingQuality.TRUSTED ? Stage.CONFIRMED : Stage.APPLIED);
+        assertThat(pending.command().stage())
+                .isEqualTo(quality == ReadingQuality.TRUSTED ? Stage.CONFIRMED : Stage.APPLIED);
     }
 
     @Test
@@ -56,7 +58,8 @@ class PendingDeviceCommandTest {
 
     private void receiveResponse(String stage) {
         Map<String, Object> content = Map.of("stage", stage);
-        pending.onResponse(DeviceMessage.of(DeviceMessage.Kind.ANSWER, DEVICE, SENT.toEpochMilli(), SENT, content), content);
+        pending.onResponse(
+                DeviceMessage.of(DeviceMessage.Kind.ANSWER, DEVICE, SENT.toEpochMilli(), SENT, content), content);
     }
 
     private void receiveReading(String attribute, String value, Instant at, ReadingQuality quality) {

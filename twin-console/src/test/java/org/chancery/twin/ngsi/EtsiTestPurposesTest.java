@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.NgsiService.Response;
 import org.chancery.twin.ReadingQuality;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinEvent;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -136,8 +136,18 @@ class EtsiTestPurposesTest {
                 String[] fix = words[1].split(" ");
                 long minute = Long.parseLong(fix[1]);
                 city.twin.append(
-                        reading(fix[0], CityVocabulary.LONGITUDE, minute, Double.valueOf(fix[2]), ReadingQuality.TRUSTED),
-                        reading(fix[0], CityVocabulary.LATITUDE, minute, Double.valueOf(fix[3]), ReadingQuality.TRUSTED));
+                        reading(
+                                fix[0],
+                                CityVocabulary.LONGITUDE,
+                                minute,
+                                Double.valueOf(fix[2]),
+                                ReadingQuality.TRUSTED),
+                        reading(
+                                fix[0],
+                                CityVocabulary.LATITUDE,
+                                minute,
+                                Double.valueOf(fix[3]),
+                                ReadingQuality.TRUSTED));
             }
             case "soon" -> city.operator.await(words[1].split(" -> ")[0], words[1].split(" -> ")[1]);
             case "told" -> {
@@ -145,7 +155,10 @@ class EtsiTestPurposesTest {
                 NgsiClientFixture.assertMatches(notification.body(), words[1]);
             }
             case "told-header" ->
-                assertThat(notification.headers().getOrDefault(pair[0], List.of("-")).getFirst())
+                assertThat(notification
+                                .headers()
+                                .getOrDefault(pair[0], List.of("-"))
+                                .getFirst())
                         .contains(pair[1]);
             case "untold" -> {
                 city.awaitDispatched();

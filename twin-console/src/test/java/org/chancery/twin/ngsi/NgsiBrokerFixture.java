@@ -23,7 +23,8 @@ final class NgsiBrokerFixture implements AutoCloseable {
 
     final ManuallySetClock clock = new ManuallySetClock(NOON);
     final FakeHttpSubscriber receiver = new FakeHttpSubscriber();
-    final Map<String, Actor> accounts = new ConcurrentHashMap<>(Map.of(NgsiClientFixture.OPERATOR.personId(), NgsiClientFixture.OPERATOR));
+    final Map<String, Actor> accounts =
+            new ConcurrentHashMap<>(Map.of(NgsiClientFixture.OPERATOR.personId(), NgsiClientFixture.OPERATOR));
     final TwinFixture twin;
     final NgsiContextBroker broker;
     final NgsiClientFixture operator;
@@ -43,7 +44,8 @@ final class NgsiBrokerFixture implements AutoCloseable {
     }
 
     NgsiContextBroker broker(TwinFixture node, Optional<ClusterMessaging> members, List<String> hosts) {
-        NgsiService.NotificationPolicy audience = new NgsiService.NotificationPolicy(hosts, person -> Optional.ofNullable(accounts.get(person)));
+        NgsiService.NotificationPolicy audience =
+                new NgsiService.NotificationPolicy(hosts, person -> Optional.ofNullable(accounts.get(person)));
         return new NgsiContextBroker(node.journal(), node::readModel, graph::validate, members, audience, clock);
     }
 
@@ -61,8 +63,8 @@ final class NgsiBrokerFixture implements AutoCloseable {
      */
     void awaitDispatched() throws InterruptedException {
         operator.expect(
-                "POST /subscriptions {id:'urn:x:last',type:'Subscription',entities:[{type:'Last'}]," + notificationTo("/last")
-                        + "}",
+                "POST /subscriptions {id:'urn:x:last',type:'Subscription',entities:[{type:'Last'}],"
+                        + notificationTo("/last") + "}",
                 "201");
         for (int round = 0; round < 2; round++) {
             operator.send("POST /entityOperations/upsert [{id:'urn:x:last',type:'Last',n:" + round + "}]", Map.of());

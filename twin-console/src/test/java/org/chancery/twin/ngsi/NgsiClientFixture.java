@@ -40,7 +40,8 @@ record NgsiClientFixture(NgsiService ngsi, Actor actor) {
     /** @param line the method, target and body; a body prefixed with {@code raw:} is sent unchanged */
     Response send(String line, Map<String, String> headers) {
         String[] parts = line.split(" ", 3);
-        String body = parts.length < 3 ? "" : parts[2].startsWith("raw:") ? parts[2].substring(4) : toStrictJson(parts[2]);
+        String body =
+                parts.length < 3 ? "" : parts[2].startsWith("raw:") ? parts[2].substring(4) : toStrictJson(parts[2]);
         Map<String, String> all = new HashMap<>(headers);
         all.putIfAbsent("content-type", "application/json");
         return ngsi.handle(
@@ -73,11 +74,14 @@ record NgsiClientFixture(NgsiService ngsi, Actor actor) {
         String[] parts = expected.split(" ", 2);
         String body = parts.length < 2 ? "" : parts[1];
         String json = body.matches("\\w+") ? "{type:'https://uri.etsi.org/ngsi-ld/errors/" + body + "'}" : body;
-        return parts[0].equals(String.valueOf(response.status())) && (json.isEmpty() || containsJson(response.body(), json));
+        return parts[0].equals(String.valueOf(response.status()))
+                && (json.isEmpty() || containsJson(response.body(), json));
     }
 
     static void assertMatches(String json, String expected) {
-        assertThat(containsJson(json, expected)).as("%s%nshould have %s", json, expected).isTrue();
+        assertThat(containsJson(json, expected))
+                .as("%s%nshould have %s", json, expected)
+                .isTrue();
     }
 
     private static boolean containsJson(String json, String expected) {

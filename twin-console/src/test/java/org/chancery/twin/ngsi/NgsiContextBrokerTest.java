@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.NgsiService;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
+import org.chancery.twin.NgsiService;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SyntheticCity;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinEvent;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -70,7 +70,15 @@ class NgsiContextBrokerTest {
         city.twin.append(
                 new TwinEvent.EntityUpserted(lamp),
                 reading(lamp.id(), CityVocabulary.POWER, 0, 0.1, ReadingQuality.STUCK),
-                new DeviceCommand("o1", "IOT-1", lamp.id(), CityVocabulary.SWITCH, "on", DeviceCommand.Stage.NOT_APPLIED, NOON, "no-answer"));
+                new DeviceCommand(
+                        "o1",
+                        "IOT-1",
+                        lamp.id(),
+                        CityVocabulary.SWITCH,
+                        "on",
+                        DeviceCommand.Stage.NOT_APPLIED,
+                        NOON,
+                        "no-answer"));
         String at = " /entities/" + lamp.id();
 
         operator.expect(
@@ -107,8 +115,12 @@ class NgsiContextBrokerTest {
         city.twin
                 .journal()
                 .append(IntStream.rangeClosed(0, 10_005)
-                        .mapToObj(i ->
-                                reading(id, CityVocabulary.AQI, -i, (double) i, i < 5 ? ReadingQuality.IMPOSSIBLE : ReadingQuality.TRUSTED))
+                        .mapToObj(i -> reading(
+                                id,
+                                CityVocabulary.AQI,
+                                -i,
+                                (double) i,
+                                i < 5 ? ReadingQuality.IMPOSSIBLE : ReadingQuality.TRUSTED))
                         .toList());
 
         operator.expect("GET /temporal/entities/" + id + "?lastN=2", "200 {aqi:[{value:6},{value:5}]}");
@@ -152,7 +164,9 @@ class NgsiContextBrokerTest {
         analyst.expect("POST /entityOperations/query {type:'Query',entities:[{type:'Hall'}]}", "200");
         analyst.expect(write, "403");
         analyst.expect("POST /entityOperations/delete ['urn:x:hall']", "403");
-        analyst.expect("POST /subscriptions {type:'Subscription',watchedAttributes:['a']," + city.notificationTo("/") + "}", "403");
+        analyst.expect(
+                "POST /subscriptions {type:'Subscription',watchedAttributes:['a']," + city.notificationTo("/") + "}",
+                "403");
         operator.as(NgsiClientFixture.actor("wang", Role.CLERK)).expect("GET /entities/urn:x:hall", "403");
         operator.as(NgsiClientFixture.actor("gao", Role.ADMINISTRATOR)).expect(write, "204");
     }
@@ -181,7 +195,8 @@ class NgsiContextBrokerTest {
         operator.expect("PATCH " + at + " {name:'By the gate'}", "204");
         operator.expect("PATCH " + at + " {personal:true}", "403");
         operator.expect(request, "403");
-        operator.as(NgsiClientFixture.actor("gao", Role.ADMINISTRATOR)).expect(request, write.startsWith("POST") ? "201" : "204");
+        operator.as(NgsiClientFixture.actor("gao", Role.ADMINISTRATOR))
+                .expect(request, write.startsWith("POST") ? "201" : "204");
     }
 
     @Test
@@ -201,25 +216,30 @@ class NgsiContextBrokerTest {
         }
 
         assertThat(entries.getFirst()).hasSize(2).last().isInstanceOf(TwinEvent.EntityUpserted.class);
-        TwinEvent.DocumentStored note = (TwinEvent.DocumentStored) entries.getFirst().getFirst();
+        TwinEvent.DocumentStored note =
+                (TwinEvent.DocumentStored) entries.getFirst().getFirst();
         assertThat(note.key()).isEqualTo("urn:x:signed");
-        NgsiClientFixture.assertMatches(note.text().orElseThrow(), "{by:'song',organisation:'city',node:'voter-1',at:'" + NOON + "'}");
+        NgsiClientFixture.assertMatches(
+                note.text().orElseThrow(), "{by:'song',organisation:'city',node:'voter-1',at:'" + NOON + "'}");
     }
 
     @Test
     void auditorsSeeWhoRewiredADeviceWhateverIsWrittenAfterIt() {
-        CityEntity meter = CityEntity.of(CityVocabulary.METER, "hall").withRelationship(CityVocabulary.OBSERVES, List.of("urn:ngsi-ld:Building:1"));
+        CityEntity meter = CityEntity.of(CityVocabulary.METER, "hall")
+                .withRelationship(CityVocabulary.OBSERVES, List.of("urn:ngsi-ld:Building:1"));
         city.twin.describe(List.of(meter));
         String at = " /entities/" + meter.id();
         NgsiClientFixture administrator = operator.as(NgsiClientFixture.actor("gao", Role.ADMINISTRATOR));
-        Supplier<NgsiService.Authorship> seen = () -> city.broker.authorship(NgsiClientFixture.actor("xu", Role.AUDITOR), meter.id());
+        Supplier<NgsiService.Authorship> seen =
+                () -> city.broker.authorship(NgsiClientFixture.actor("xu", Role.AUDITOR), meter.id());
         Function<String, Optional<NgsiService.Write>> by = person -> Optional.of(new NgsiService.Write(person, NOON));
         assertThat(seen.get()).isEqualTo(new NgsiService.Authorship(Optional.empty(), Optional.empty()));
 
         administrator.expect("PATCH" + at + " {observes:{object:'urn:ngsi-ld:Building:2'}}", "204");
         operator.expect("PATCH" + at + " {name:'In the cellar'}", "204");
         operator.expect("PATCH" + at + " {period:1}", "403");
-        String namesake = "{id:'" + meter.id() + "',type:'Subscription',entities:[{type:'None'}]," + city.notificationTo("/") + "}";
+        String namesake = "{id:'" + meter.id() + "',type:'Subscription',entities:[{type:'None'}],"
+                + city.notificationTo("/") + "}";
         administrator.expect("POST /subscriptions " + namesake, "201");
         assertThat(seen.get()).isEqualTo(new NgsiService.Authorship(by.apply("song"), by.apply("gao")));
 
@@ -247,7 +267,12 @@ class NgsiContextBrokerTest {
                             () -> operator.expect("POST /entities/urn:x:board/attrs {note" + i + ":1}", "204")));
         }
 
-        assertThat(city.twin.readModel().now().entity("urn:x:board").orElseThrow().attributes())
+        assertThat(city.twin
+                        .readModel()
+                        .now()
+                        .entity("urn:x:board")
+                        .orElseThrow()
+                        .attributes())
                 .hasSize(40);
     }
 
@@ -344,7 +369,8 @@ class NgsiContextBrokerTest {
         for (Field field : CityVocabulary.class.getFields()) {
             String term = (String) field.get(null);
             if (!term.equals(CityVocabulary.NAMESPACE) && !term.equals(CityVocabulary.LOCATION)) {
-                NgsiClientFixture.assertMatches(context, "{'@context':{" + term + ":'" + CityVocabulary.NAMESPACE + term + "'}}");
+                NgsiClientFixture.assertMatches(
+                        context, "{'@context':{" + term + ":'" + CityVocabulary.NAMESPACE + term + "'}}");
             }
         }
     }
@@ -358,7 +384,8 @@ class NgsiContextBrokerTest {
                     .path("paths")
                     .forEachEntry((path, item) -> item.propertyNames()
                             .forEach(method -> described.add(method.toUpperCase(Locale.ROOT) + " "
-                                    + path.substring(NgsiService.ROOT.length() + 1).replaceAll("\\{\\w+}", "*"))));
+                                    + path.substring(NgsiService.ROOT.length() + 1)
+                                            .replaceAll("\\{\\w+}", "*"))));
         }
 
         assertThat(described).containsExactlyInAnyOrderElementsOf(city.broker.operations());

@@ -63,14 +63,23 @@ class NgsiWriteForwarderTest {
             return handler.apply(request);
         });
 
-        assertThat(standbyClient.send(CREATE, Map.of("authorization", "Basic sesame")).headers())
+        assertThat(standbyClient
+                        .send(CREATE, Map.of("authorization", "Basic sesame"))
+                        .headers())
                 .containsEntry("Location", "/ngsi-ld/v1/entities/urn:x:a");
 
         assertThat(sent).singleElement().asString().doesNotContain("sesame");
-        NgsiClientFixture.assertMatches(city.twin.readModel().document(NgsiAuditTrail.COLLECTION, "urn:x:a").orElseThrow(), "{by:'song',node:'voter-1'}");
+        NgsiClientFixture.assertMatches(
+                city.twin
+                        .readModel()
+                        .document(NgsiAuditTrail.COLLECTION, "urn:x:a")
+                        .orElseThrow(),
+                "{by:'song',node:'voter-1'}");
         standbyClient.expect(CREATE, "409 AlreadyExists");
         standbyClient.expect("POST /entities {id:'urn:x:l',type:'Licence'}", "403");
-        standbyClient.as(NgsiClientFixture.actor("gao", Role.ADMINISTRATOR)).expect("POST /entities {id:'urn:x:l',type:'Licence'}", "201");
+        standbyClient
+                .as(NgsiClientFixture.actor("gao", Role.ADMINISTRATOR))
+                .expect("POST /entities {id:'urn:x:l',type:'Licence'}", "201");
     }
 
     @Test
@@ -91,7 +100,11 @@ class NgsiWriteForwarderTest {
 
         standbyClient.expect(CREATE, "201");
 
-        NgsiClientFixture.assertMatches(second.readModel().document(NgsiAuditTrail.COLLECTION, "urn:x:a").orElseThrow(), "{node:'voter-2'}");
+        NgsiClientFixture.assertMatches(
+                second.readModel()
+                        .document(NgsiAuditTrail.COLLECTION, "urn:x:a")
+                        .orElseThrow(),
+                "{node:'voter-2'}");
     }
 
     @Test

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.chancery.engine.Actor.Role;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.TwinFixture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +38,8 @@ class SubscriptionDispatcherTest {
         city = new NgsiBrokerFixture(directory.resolve("one"));
         operator = city.operator;
         city.twin.describe(List.of(
-                CityEntity.of(CityVocabulary.METER, "street"), CityEntity.of(CityVocabulary.METER, "home").withProperty(CityVocabulary.PERSONAL, true)));
+                CityEntity.of(CityVocabulary.METER, "street"),
+                CityEntity.of(CityVocabulary.METER, "home").withProperty(CityVocabulary.PERSONAL, true)));
     }
 
     @AfterEach
@@ -74,15 +75,33 @@ class SubscriptionDispatcherTest {
 
         city.twin.append(
                 reading(HOME, CityVocabulary.POWER, 1, 7.0, ReadingQuality.TRUSTED),
-                new DeviceCommand("o", "IOT-1", HOME, CityVocabulary.SWITCH, "off", DeviceCommand.Stage.CONFIRMED, NgsiBrokerFixture.NOON, ""),
-                new DeviceCommand("p", "IOT-1", METER, CityVocabulary.SWITCH, "off", DeviceCommand.Stage.SENT, NgsiBrokerFixture.NOON, ""));
+                new DeviceCommand(
+                        "o",
+                        "IOT-1",
+                        HOME,
+                        CityVocabulary.SWITCH,
+                        "off",
+                        DeviceCommand.Stage.CONFIRMED,
+                        NgsiBrokerFixture.NOON,
+                        ""),
+                new DeviceCommand(
+                        "p",
+                        "IOT-1",
+                        METER,
+                        CityVocabulary.SWITCH,
+                        "off",
+                        DeviceCommand.Stage.SENT,
+                        NgsiBrokerFixture.NOON,
+                        ""));
 
         assertNotified("/s", "{data:[{id:'" + METER + "',desiredSwitch:{stage:{value:'sent'}}}]}");
     }
 
     @Test
     void pausedOrExpiredSubscriptionIsNotNotified() throws Exception {
-        operator.expect(SUBSCRIBE + "isActive:false,expiresAt:'2026-03-01T13:00:00Z'," + city.notificationTo("/s") + "}", "201");
+        operator.expect(
+                SUBSCRIBE + "isActive:false,expiresAt:'2026-03-01T13:00:00Z'," + city.notificationTo("/s") + "}",
+                "201");
         report(city.twin, 1, 1);
         operator.expect("PATCH /subscriptions/urn:x:s {isActive:true}", "204");
         report(city.twin, 2, 2);
@@ -117,14 +136,17 @@ class SubscriptionDispatcherTest {
         }
         operator.expect(SUBSCRIBE + "notification:{endpoint:{uri:'file://" + listed + "/etc'}}}", "400");
         operator.expect(
-                SUBSCRIBE + "notification:{endpoint:{uri:'http://" + listed + "',receiverInfo:[{key:'Host',value:'a'}]}}}",
+                SUBSCRIBE + "notification:{endpoint:{uri:'http://" + listed
+                        + "',receiverInfo:[{key:'Host',value:'a'}]}}}",
                 "400");
         operator.expect(SUBSCRIBE + city.notificationTo("/moved") + "}", "201");
         operator.expect("PATCH /subscriptions/urn:x:s {notification:{endpoint:{uri:'http://a.test/'}}}", "403");
 
         report(city.twin, 1, 1);
 
-        operator.await(GET_SUBSCRIPTION, "200 {notification:{timesFailed:1,lastError:'The endpoint responded with status 307.'}}");
+        operator.await(
+                GET_SUBSCRIPTION,
+                "200 {notification:{timesFailed:1,lastError:'The endpoint responded with status 307.'}}");
         assertThat(city.receiver.requestsAt("/elsewhere")).isEmpty();
     }
 
@@ -194,7 +216,8 @@ class SubscriptionDispatcherTest {
         try (NgsiContextBroker again = city.broker(city.twin, List.of())) {
             report(city.twin, 1, 1);
 
-            new NgsiClientFixture(again, NgsiClientFixture.OPERATOR).await(GET_SUBSCRIPTION, "200 {notification:{status:'failed',timesFailed:1}}");
+            new NgsiClientFixture(again, NgsiClientFixture.OPERATOR)
+                    .await(GET_SUBSCRIPTION, "200 {notification:{status:'failed',timesFailed:1}}");
             assertThat(city.receiver.requestsAt("/s")).isEmpty();
         }
     }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
 import org.junit.jupiter.api.Test;
 
 class ReadingQualityAssessorTest {
@@ -23,7 +23,8 @@ class ReadingQualityAssessorTest {
     private static final Instant START = Instant.parse("2026-03-02T00:00:00Z");
     private static final List<String> NAMES = List.of("a", "b", "c");
 
-    private final ReadingQualityAssessor assessor = new ReadingQualityAssessor(Stream.of(CityVocabulary.DETECTOR, CityVocabulary.AIR_STATION, CityVocabulary.METER, CityVocabulary.LAMP)
+    private final ReadingQualityAssessor assessor = new ReadingQualityAssessor(Stream.of(
+                    CityVocabulary.DETECTOR, CityVocabulary.AIR_STATION, CityVocabulary.METER, CityVocabulary.LAMP)
             .flatMap(type -> NAMES.stream().map(name -> withNeighbours(type, name)))
             .toList());
 
@@ -43,7 +44,8 @@ class ReadingQualityAssessorTest {
     @Test
     void qualityRevealsNothingAboutAPersonalNeighbour() {
         CityEntity home = CityEntity.of(CityVocabulary.AIR_STATION, "home").withProperty(CityVocabulary.PERSONAL, true);
-        CityEntity spy = CityEntity.of(CityVocabulary.AIR_STATION, "spy").withRelationship(CityVocabulary.NEIGHBOURS, List.of(home.id()));
+        CityEntity spy = CityEntity.of(CityVocabulary.AIR_STATION, "spy")
+                .withRelationship(CityVocabulary.NEIGHBOURS, List.of(home.id()));
 
         List<SensorReading> assessed = new ReadingQualityAssessor(List.of(home, spy))
                 .assess(List.of(
@@ -75,13 +77,22 @@ class ReadingQualityAssessorTest {
 
     @Test
     void anEmptyRoadIsNotStuck() {
-        assertThat(qualitySequence(400, minute -> reportTwoAttributes(minute, CityVocabulary.DETECTOR, CityVocabulary.SPEED, 50.0, CityVocabulary.OCCUPANCY, 0.0)))
+        assertThat(qualitySequence(
+                        400,
+                        minute -> reportTwoAttributes(
+                                minute,
+                                CityVocabulary.DETECTOR,
+                                CityVocabulary.SPEED,
+                                50.0,
+                                CityVocabulary.OCCUPANCY,
+                                0.0)))
                 .containsExactly(TRUSTED);
     }
 
     @Test
     void lampThatIsOffOrDarkAmongOthersIsTrusted() {
-        assertThat(qualitySequence(900, minute -> report(minute, CityVocabulary.LAMP, CityVocabulary.POWER, 0, 0.15, 0.15)))
+        assertThat(qualitySequence(
+                        900, minute -> report(minute, CityVocabulary.LAMP, CityVocabulary.POWER, 0, 0.15, 0.15)))
                 .containsExactly(TRUSTED);
     }
 
@@ -129,7 +140,8 @@ class ReadingQualityAssessorTest {
     @Test
     void impossibleValuesAreRejectedWithoutAffectingNeighbours() {
         assertThat(traffic(0, 140, -1, 11)).containsExactly(IMPOSSIBLE, IMPOSSIBLE, TRUSTED);
-        assertThat(reportTwoAttributes(1, CityVocabulary.LAMP, CityVocabulary.SWITCH, "dim", CityVocabulary.POWER, "much"))
+        assertThat(reportTwoAttributes(
+                        1, CityVocabulary.LAMP, CityVocabulary.SWITCH, "dim", CityVocabulary.POWER, "much"))
                 .containsOnly(IMPOSSIBLE);
     }
 
@@ -157,7 +169,8 @@ class ReadingQualityAssessorTest {
     }
 
     private List<ReadingQuality> meter(int minute, double energy, double power) {
-        return reportTwoAttributes(minute, CityVocabulary.METER, CityVocabulary.ENERGY, energy, CityVocabulary.POWER, power);
+        return reportTwoAttributes(
+                minute, CityVocabulary.METER, CityVocabulary.ENERGY, energy, CityVocabulary.POWER, power);
     }
 
     private List<ReadingQuality> report(int minute, String type, String attribute, double... values) {
@@ -168,7 +181,8 @@ class ReadingQualityAssessorTest {
         return qualities(readings);
     }
 
-    private List<ReadingQuality> reportTwoAttributes(int minute, String type, String one, Object first, String other, Object second) {
+    private List<ReadingQuality> reportTwoAttributes(
+            int minute, String type, String one, Object first, String other, Object second) {
         String device = CityVocabulary.id(type, "a");
         return qualities(List.of(reading(minute, device, one, first), reading(minute, device, other, second)));
     }

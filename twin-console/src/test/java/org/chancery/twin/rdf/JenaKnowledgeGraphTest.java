@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.chancery.engine.CityServices;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
 import org.chancery.twin.SparqlService;
 import org.chancery.twin.SyntheticCity;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinFixture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,19 +53,23 @@ class JenaKnowledgeGraphTest {
 
     @Test
     void jamAffectsTheCorridorsDevicesAndNeighbours() {
-        CityEntity entry =
-                first(it -> it.value(CityVocabulary.ENTRY).filter(Boolean.TRUE::equals).isPresent());
+        CityEntity entry = first(it ->
+                it.value(CityVocabulary.ENTRY).filter(Boolean.TRUE::equals).isPresent());
 
         Map<String, List<String>> touched = graph.findAffected(entry.id());
 
         assertThat(touched.get(CityVocabulary.CORRIDOR)).containsExactly(SyntheticCity.CORRIDOR);
-        for (String type : List.of(CityVocabulary.SIGNAL, CityVocabulary.SIGN, CityVocabulary.BUS_LINE, CityVocabulary.ROAD)) {
-            assertThat(touched.get(type)).isNotEmpty().isEqualTo(ids(type, CityVocabulary.ON_CORRIDOR, SyntheticCity.CORRIDOR));
+        for (String type :
+                List.of(CityVocabulary.SIGNAL, CityVocabulary.SIGN, CityVocabulary.BUS_LINE, CityVocabulary.ROAD)) {
+            assertThat(touched.get(type))
+                    .isNotEmpty()
+                    .isEqualTo(ids(type, CityVocabulary.ON_CORRIDOR, SyntheticCity.CORRIDOR));
             assertThat(graph.findAffected(SyntheticCity.CORRIDOR).get(type)).isEqualTo(touched.get(type));
         }
         assertThat(touched.get(CityVocabulary.COMPANY))
                 .isNotEmpty()
-                .hasSizeLessThan(twin.readModel().now().ofType(CityVocabulary.COMPANY).size() / 2);
+                .hasSizeLessThan(
+                        twin.readModel().now().ofType(CityVocabulary.COMPANY).size() / 2);
         assertThat(touched).containsKey(CityVocabulary.DISTRICT).doesNotContainKey(CityVocabulary.POST);
     }
 
@@ -76,23 +80,30 @@ class JenaKnowledgeGraphTest {
                 .getFirst();
 
         for (String subject : List.of(
-                district, ids(CityVocabulary.AIR_STATION, CityVocabulary.IN_DISTRICT, district).getFirst())) {
+                district,
+                ids(CityVocabulary.AIR_STATION, CityVocabulary.IN_DISTRICT, district)
+                        .getFirst())) {
             Map<String, List<String>> touched = graph.findAffected(subject);
-            assertThat(touched.get(CityVocabulary.POST)).hasSize(7).isEqualTo(ids(CityVocabulary.POST, CityVocabulary.IN_DISTRICT, district));
-            assertThat(touched.get(CityVocabulary.SCHOOL)).containsAll(ids(CityVocabulary.SCHOOL, CityVocabulary.IN_DISTRICT, district));
-            assertThat(touched.get(CityVocabulary.COMPANY)).containsAll(ids(CityVocabulary.COMPANY, CityVocabulary.IN_DISTRICT, district));
+            assertThat(touched.get(CityVocabulary.POST))
+                    .hasSize(7)
+                    .isEqualTo(ids(CityVocabulary.POST, CityVocabulary.IN_DISTRICT, district));
+            assertThat(touched.get(CityVocabulary.SCHOOL))
+                    .containsAll(ids(CityVocabulary.SCHOOL, CityVocabulary.IN_DISTRICT, district));
+            assertThat(touched.get(CityVocabulary.COMPANY))
+                    .containsAll(ids(CityVocabulary.COMPANY, CityVocabulary.IN_DISTRICT, district));
         }
     }
 
     @Test
     void townConformsToTheShapesAndViolationsAreExplained() {
         assertThat(city.stream()
-                        .filter(it ->
-                                !it.type().equals(CityVocabulary.BUILDING) || it.id().endsWith("1"))
+                        .filter(it -> !it.type().equals(CityVocabulary.BUILDING)
+                                || it.id().endsWith("1"))
                         .flatMap(it -> graph.validate(it).stream()))
                 .isEmpty();
 
-        assertThat(graph.validate(CityEntity.of(CityVocabulary.DETECTOR, "x").withProperty(CityVocabulary.PERIOD, "often")))
+        assertThat(graph.validate(
+                        CityEntity.of(CityVocabulary.DETECTOR, "x").withProperty(CityVocabulary.PERIOD, "often")))
                 .containsExactly(
                         "location must be a Point.",
                         "observes must point to one Road.",
@@ -101,8 +112,8 @@ class JenaKnowledgeGraphTest {
 
     @Test
     void readingsAreObservationsAtOnceButNoneOfAHousehold() {
-        String shop =
-                first(it -> it.type().equals(CityVocabulary.METER) && !it.isPersonal()).id();
+        String shop = first(it -> it.type().equals(CityVocabulary.METER) && !it.isPersonal())
+                .id();
         String home = first(CityEntity::isPersonal).id();
         twin.append(
                 new SensorReading(shop, CityVocabulary.POWER, NOON, 4.5, 1, ReadingQuality.TRUSTED),
@@ -124,7 +135,8 @@ class JenaKnowledgeGraphTest {
     @Test
     void placesAreAskedByGeoSparqlAndWhatIsRemovedIsGone() {
         CityEntity station = first(it -> it.type().equals(CityVocabulary.AIR_STATION));
-        CityEntity kiosk = CityEntity.of("Kiosk", "1").withLocation(station.location().orElseThrow());
+        CityEntity kiosk =
+                CityEntity.of("Kiosk", "1").withLocation(station.location().orElseThrow());
         String within = "SELECT ?district { ?kiosk a ngsi:Kiosk ; geo:hasGeometry/geo:asWKT ?point ."
                 + " ?district a city:District ; geo:hasGeometry/geo:asWKT ?area FILTER(geof:sfWithin(?point, ?area)) }";
 

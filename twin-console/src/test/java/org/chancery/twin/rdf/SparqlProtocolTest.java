@@ -36,8 +36,8 @@ import org.apache.jena.sparql.resultset.ResultsReader;
 import org.apache.jena.sparql.resultset.SPARQLResult;
 import org.apache.jena.vocabulary.RDF;
 import org.chancery.twin.SparqlService;
-import org.chancery.twin.SparqlService.Response;
 import org.chancery.twin.SparqlService.Request;
+import org.chancery.twin.SparqlService.Response;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -141,7 +141,8 @@ class SparqlProtocolTest {
         assertThat(text(execute("ASK { SERVICE <http://127.0.0.1:9/> {} }"))).contains("SERVICE is not supported");
         for (String function :
                 List.of("java:org.apache.jena.sparql.function.library.pi", "http://jena.apache.org/ARQ/function#pi")) {
-            assertThat(outcome(execute("ASK { FILTER(<" + function + ">() > 3) }"))).isEqualTo("false");
+            assertThat(outcome(execute("ASK { FILTER(<" + function + ">() > 3) }")))
+                    .isEqualTo("false");
         }
         assertThat(outcome(execute("ASK { ?n <http://jena.apache.org/ARQ/property#assign> 1 }")))
                 .isEqualTo("false");
@@ -241,7 +242,8 @@ class SparqlProtocolTest {
             for (int n = 1; n <= 3; n++) {
                 data.addGraph(
                         NodeFactory.createURI("http://kasei.us/2009/09/sparql/data/data" + n + ".rdf"),
-                        RDFDataMgr.loadGraph(Path.of(directory, "data" + n + ".nt").toString()));
+                        RDFDataMgr.loadGraph(
+                                Path.of(directory, "data" + n + ".nt").toString()));
             }
             return ResultSetFormatter.toList(tests).stream().map(this::toDynamicTest);
         });

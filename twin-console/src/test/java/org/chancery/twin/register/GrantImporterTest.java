@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.chancery.engine.CityCaseService.Grant;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
 import org.chancery.twin.CityState;
-import org.chancery.twin.SyntheticCity;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.SyntheticCity;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinFixture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,15 +64,17 @@ class GrantImporterTest {
     @Test
     void newCompanyAppearsAtItsAddressWithItsLicence() {
         Point location = new GeometryFactory().createPoint(new Coordinate(113, 28));
-        twin.append(new TwinEvent.EntityUpserted(
-                CityEntity.of(CityVocabulary.BUILDING, "4").withName("磨坊巷4号", "4 Mill Lane").withLocation(location)));
+        twin.append(new TwinEvent.EntityUpserted(CityEntity.of(CityVocabulary.BUILDING, "4")
+                .withName("磨坊巷4号", "4 Mill Lane")
+                .withLocation(location)));
         grants.add(new Grant(
                 "EST-1", "est", NOON, Map.of(), Map.of("companyName", "远山", "creditCode", CODE, "address", "磨坊巷4号")));
 
         importer.importGrants();
 
         CityState city = twin.readModel().now();
-        CityEntity company = city.entity(CityVocabulary.id(CityVocabulary.COMPANY, CODE)).orElseThrow();
+        CityEntity company =
+                city.entity(CityVocabulary.id(CityVocabulary.COMPANY, CODE)).orElseThrow();
         assertThat(company.name("en")).isEqualTo("远山");
         assertThat(company.location()).contains(location);
         assertThat(city.ofType(CityVocabulary.LICENCE))
@@ -101,7 +103,8 @@ class GrantImporterTest {
         importer.importGrants();
 
         assertThat(company().links(CityVocabulary.IN_BUILDING))
-                .isEqualTo(building.isEmpty() ? List.of() : List.of(CityVocabulary.id(CityVocabulary.BUILDING, building)));
+                .isEqualTo(
+                        building.isEmpty() ? List.of() : List.of(CityVocabulary.id(CityVocabulary.BUILDING, building)));
     }
 
     @Test
@@ -113,7 +116,8 @@ class GrantImporterTest {
         importer.importGrants();
 
         assertThat(twin.readModel().now().entities())
-                .filteredOn(it -> it.links(CityVocabulary.IN_BUILDING).contains(CityVocabulary.id(CityVocabulary.BUILDING, "4")))
+                .filteredOn(it ->
+                        it.links(CityVocabulary.IN_BUILDING).contains(CityVocabulary.id(CityVocabulary.BUILDING, "4")))
                 .extracting(CityEntity::type)
                 .containsExactlyInAnyOrder(CityVocabulary.COMPANY, CityVocabulary.LICENCE);
     }
@@ -145,7 +149,9 @@ class GrantImporterTest {
     }
 
     private static CityEntity building(String key, String name, String address) {
-        return CityEntity.of(CityVocabulary.BUILDING, key).withName(name, name).withProperty(CityVocabulary.STREET_ADDRESS, address);
+        return CityEntity.of(CityVocabulary.BUILDING, key)
+                .withName(name, name)
+                .withProperty(CityVocabulary.STREET_ADDRESS, address);
     }
 
     private static Grant company(String address) {
@@ -154,7 +160,10 @@ class GrantImporterTest {
     }
 
     private CityEntity company() {
-        return twin.readModel().now().entity(CityVocabulary.id(CityVocabulary.COMPANY, CODE)).orElseThrow();
+        return twin.readModel()
+                .now()
+                .entity(CityVocabulary.id(CityVocabulary.COMPANY, CODE))
+                .orElseThrow();
     }
 
     @Test

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.sla.ManuallySetClock;
-import org.chancery.twin.TrafficForecastService.Plan;
+import org.chancery.twin.DeviceUplink.Report;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
 import org.chancery.twin.SimulatedCity.Setup;
+import org.chancery.twin.TrafficForecastService.Plan;
 import org.chancery.twin.TwinConfig;
-import org.chancery.twin.DeviceUplink.Report;
 import org.chancery.twin.quality.ReadingQualityAssessor;
 
 /** A small simulated city with its own clock and the twin's quality assessment of its reports. */
@@ -38,7 +38,8 @@ final class CitySimulationFixture implements AutoCloseable {
     }
 
     static CitySimulationFixture simulated(Path directory, long seed, boolean congested) {
-        return new CitySimulationFixture(directory, seed, congested, Optional.of(SumoLauncher.find().orElseThrow()));
+        return new CitySimulationFixture(
+                directory, seed, congested, Optional.of(SumoLauncher.find().orElseThrow()));
     }
 
     static CitySimulationFixture recorded() {
@@ -53,8 +54,8 @@ final class CitySimulationFixture implements AutoCloseable {
         for (Report report : reports) {
             last.put(report.device(), report);
             report.values()
-                    .forEach((name, value) ->
-                            readings.add(new SensorReading(report.device(), name, report.at(), value, 0, ReadingQuality.TRUSTED)));
+                    .forEach((name, value) -> readings.add(
+                            new SensorReading(report.device(), name, report.at(), value, 0, ReadingQuality.TRUSTED)));
         }
         assessor.assess(readings).stream()
                 .filter(it -> it.quality() != ReadingQuality.TRUSTED)
@@ -71,7 +72,8 @@ final class CitySimulationFixture implements AutoCloseable {
     }
 
     void apply(Plan plan) {
-        TrafficControls.settingsFor(plan).forEach((device, value) -> simulation.applyCommand(device, TrafficControls.attribute(device), value));
+        TrafficControls.settingsFor(plan)
+                .forEach((device, value) -> simulation.applyCommand(device, TrafficControls.attribute(device), value));
     }
 
     Report lastReport(String device) {

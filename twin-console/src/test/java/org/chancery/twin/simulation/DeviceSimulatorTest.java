@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TrafficForecastService;
+import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.DeviceUplink.Report;
 import org.chancery.twin.FaultInjection;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.CityVocabulary;
-import org.chancery.twin.DeviceUplink.Report;
+import org.chancery.twin.TrafficForecastService;
 import org.junit.jupiter.api.Test;
 
 /** Tests the simulation without SUMO: recorded traffic and everything that does not depend on it. */
@@ -49,7 +49,8 @@ class DeviceSimulatorTest {
         String signal = CityVocabulary.id(CityVocabulary.SIGNAL, "D3");
         fixture.runSeconds(1);
 
-        assertThat(fixture.simulation.applyCommand(signal, CityVocabulary.PROGRAMME, "peak")).contains("recording");
+        assertThat(fixture.simulation.applyCommand(signal, CityVocabulary.PROGRAMME, "peak"))
+                .contains("recording");
         assertThat(fixture.simulation.compare(ofMinutes(10))).isEmpty();
         fixture.runSeconds(1);
         assertThat(fixture.lastReport(signal).values()).containsEntry(CityVocabulary.PROGRAMME, "normal");
@@ -62,7 +63,8 @@ class DeviceSimulatorTest {
         fixture.simulation.applyCommand(LAMP, CityVocabulary.SWITCH, "on");
         double before = fixture.lastValue(LAMPS_METER, CityVocabulary.ENERGY);
         fixture.stepAfter(ofHours(1));
-        assertThat(fixture.lastValue(LAMPS_METER, CityVocabulary.ENERGY) - before).isCloseTo(0.12, within(0.01));
+        assertThat(fixture.lastValue(LAMPS_METER, CityVocabulary.ENERGY) - before)
+                .isCloseTo(0.12, within(0.01));
 
         fixture.simulation.applyCommand(LAMP, CityVocabulary.SWITCH, "auto");
         try (AutoCloseable broken = fixture.simulation.inject(new FaultInjection.LampFailed(LAMP))) {
@@ -108,8 +110,13 @@ class DeviceSimulatorTest {
         fixture.simulation.inject(new FaultInjection.Stuck(CityVocabulary.id(CityVocabulary.DETECTOR, "C3D3")));
         fixture.runSeconds(1000);
 
-        assertThat(fixture.untrusted.stream().collect(Collectors.toMap(SensorReading::device, SensorReading::quality, (a, b) -> b)))
-                .isEqualTo(Map.of(SOUTH, ReadingQuality.NEIGHBOURS_DISAGREE, CityVocabulary.id(CityVocabulary.DETECTOR, "C3D3"), ReadingQuality.STUCK));
+        assertThat(fixture.untrusted.stream()
+                        .collect(Collectors.toMap(SensorReading::device, SensorReading::quality, (a, b) -> b)))
+                .isEqualTo(Map.of(
+                        SOUTH,
+                        ReadingQuality.NEIGHBOURS_DISAGREE,
+                        CityVocabulary.id(CityVocabulary.DETECTOR, "C3D3"),
+                        ReadingQuality.STUCK));
     }
 
     @Test
@@ -118,7 +125,8 @@ class DeviceSimulatorTest {
         fixture.simulation.inject(new FaultInjection.Silent(LAMP));
         List<Report> reports = fixture.runSeconds(1);
 
-        assertThat(fixture.lastReport(ENTRY).at()).isEqualTo(fixture.clock.instant().minusSeconds(1200));
+        assertThat(fixture.lastReport(ENTRY).at())
+                .isEqualTo(fixture.clock.instant().minusSeconds(1200));
         assertThat(reports).hasSize(299).noneMatch(it -> it.device().equals(LAMP));
     }
 }

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.engine.Actor;
-import org.chancery.twin.TwinEvent;
+import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.DeviceUplink;
 import org.chancery.twin.IngestService;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
 import org.chancery.twin.SimulatedCity.Setup;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinFixture;
-import org.chancery.twin.DeviceUplink;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,8 @@ class SimulationRunnerTest {
     }
 
     private SimulationRunner startRunner(int sensors) {
-        CitySimulation simulation = new CitySimulation(new Setup(1, sensors, true, false), twin.config(), Optional.empty());
+        CitySimulation simulation =
+                new CitySimulation(new Setup(1, sensors, true, false), twin.config(), Optional.empty());
         return SimulationRunner.start(simulation, twin.journal(), twin.readModel(), uplink);
     }
 
@@ -67,14 +68,20 @@ class SimulationRunnerTest {
         try (SimulationRunner same = startRunner(310)) {
             same.step();
         }
-        assertThat(events).anyMatch(SensorReading.class::isInstance).noneMatch(TwinEvent.EntityUpserted.class::isInstance);
+        assertThat(events)
+                .anyMatch(SensorReading.class::isInstance)
+                .noneMatch(TwinEvent.EntityUpserted.class::isInstance);
 
         try (SimulationRunner smaller = startRunner(300)) {
             smaller.step();
         }
         assertThat(events).filteredOn(TwinEvent.EntityRemoved.class::isInstance).hasSize(10);
-        assertThat(events).filteredOn(TwinEvent.EntityUpserted.class::isInstance).hasSizeLessThan(100);
-        assertThat(twin.readModel().now().entities()).filteredOn(CityGenerator::isDevice).hasSize(300);
+        assertThat(events)
+                .filteredOn(TwinEvent.EntityUpserted.class::isInstance)
+                .hasSizeLessThan(100);
+        assertThat(twin.readModel().now().entities())
+                .filteredOn(CityGenerator::isDevice)
+                .hasSize(300);
     }
 
     @Test
@@ -135,8 +142,8 @@ class SimulationRunnerTest {
         public void report(List<Report> reports) {
             List<SensorReading> readings = new ArrayList<>();
             reports.forEach(it -> it.values()
-                    .forEach((name, value) ->
-                            readings.add(new SensorReading(it.device(), name, it.at(), value, 0, ReadingQuality.TRUSTED))));
+                    .forEach((name, value) -> readings.add(
+                            new SensorReading(it.device(), name, it.at(), value, 0, ReadingQuality.TRUSTED))));
             twin.journal().append(readings);
         }
 

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
-import org.chancery.twin.TrafficForecastService.Outcome;
-import org.chancery.twin.TrafficForecastService.Plan;
-import org.chancery.twin.FaultInjection;
-import org.chancery.twin.SimulatedCity.TripType;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceUplink.Report;
+import org.chancery.twin.FaultInjection;
+import org.chancery.twin.SimulatedCity.TripType;
+import org.chancery.twin.TrafficForecastService.Outcome;
+import org.chancery.twin.TrafficForecastService.Plan;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,8 +55,10 @@ class SumoTrafficTest {
                     .containsEntry(StreetGenerator.BUS_LINE, Map.of(CityVocabulary.SERVICE, "normal"));
             fixture.simulation.inject(new FaultInjection.Rejecting(OTHER_SIGNAL));
 
-            assertThat(fixture.simulation.applyCommand(OTHER_SIGNAL, CityVocabulary.PROGRAMME, "peak")).contains("refused");
-            assertThat(fixture.simulation.applyCommand(SIGNAL, CityVocabulary.PROGRAMME, "off")).contains("unsupported");
+            assertThat(fixture.simulation.applyCommand(OTHER_SIGNAL, CityVocabulary.PROGRAMME, "peak"))
+                    .contains("refused");
+            assertThat(fixture.simulation.applyCommand(SIGNAL, CityVocabulary.PROGRAMME, "off"))
+                    .contains("unsupported");
             fixture.apply(Plan.C);
 
             assertThat(byDevice(fixture.runSeconds(1)))
@@ -77,7 +79,8 @@ class SumoTrafficTest {
             fixture.runSeconds(300);
 
             assertThat(fixture.simulation.trips())
-                    .filteredOn(it -> it.type() == TripType.BUS && it.departure().toSeconds() <= 300)
+                    .filteredOn(
+                            it -> it.type() == TripType.BUS && it.departure().toSeconds() <= 300)
                     .hasSize(6)
                     .allMatch(it -> it.finished());
         }
@@ -113,7 +116,8 @@ class SumoTrafficTest {
                 own.onExit().join();
             });
 
-            assertThat(fixture.simulation.applyCommand(SIGNAL, CityVocabulary.PROGRAMME, "peak")).contains("offline");
+            assertThat(fixture.simulation.applyCommand(SIGNAL, CityVocabulary.PROGRAMME, "peak"))
+                    .contains("offline");
             assertThat(fixture.simulation.compare(Duration.ofMinutes(1))).isEmpty();
             assertThatThrownBy(() -> fixture.runSeconds(1))
                     .isInstanceOf(UncheckedIOException.class)

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
-import org.chancery.twin.TrafficForecastService.Plan;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.SimulatedCity.Trip;
 import org.chancery.twin.SimulatedCity.TripType;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TrafficForecastService.Plan;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Suite.INTEROP)
 class TrafficReliefSimulationTest {
 
-    private static final List<String> ENTRIES =
-            List.of(CityVocabulary.id(CityVocabulary.DETECTOR, "A3B3"), CityVocabulary.id(CityVocabulary.DETECTOR, "G3F3"));
+    private static final List<String> ENTRIES = List.of(
+            CityVocabulary.id(CityVocabulary.DETECTOR, "A3B3"), CityVocabulary.id(CityVocabulary.DETECTOR, "G3F3"));
     private static final int LAG = Integer.getInteger("chancery.lag", 300);
 
     private static double raiseAt;
@@ -90,12 +90,14 @@ class TrafficReliefSimulationTest {
         assertThat(aided.trips).hasSameSizeAs(jammed.trips);
         assertThat(aided.percentChange(jammed, TripType.CORRIDOR)).isLessThan(-30);
         assertThat(aided.percentChange(jammed, TripType.CROSS)).isLessThan(5);
-        assertThat(Trip.meanSeconds(aided.trips, TripType.BUS)).isLessThan(Trip.meanSeconds(aided.trips, TripType.CORRIDOR));
+        assertThat(Trip.meanSeconds(aided.trips, TripType.BUS))
+                .isLessThan(Trip.meanSeconds(aided.trips, TripType.CORRIDOR));
     }
 
     /** Simulates until all trips that start in the first rush hour have finished. */
     private RushHourResult simulateRushHour(long seed, boolean congested, Plan plan) {
-        try (CitySimulationFixture fixture = CitySimulationFixture.simulated(directory.resolve(congested + "-" + plan), seed, congested)) {
+        try (CitySimulationFixture fixture =
+                CitySimulationFixture.simulated(directory.resolve(congested + "-" + plan), seed, congested)) {
             int jam = 0;
             double maxOccupancy = 0;
             List<Trip> trips = List.of();
@@ -111,12 +113,14 @@ class TrafficReliefSimulationTest {
                 }
                 if (second >= TrafficDemand.RUSH_SECONDS) {
                     trips = fixture.simulation.trips().stream()
-                            .filter(it ->
-                                    !it.departure().isNegative() && it.departure().toSeconds() < TrafficDemand.RUSH_SECONDS)
+                            .filter(it -> !it.departure().isNegative()
+                                    && it.departure().toSeconds() < TrafficDemand.RUSH_SECONDS)
                             .toList();
                 }
             }
-            assertThat(fixture.untrusted).as("true readings that would be doubted").isEmpty();
+            assertThat(fixture.untrusted)
+                    .as("true readings that would be doubted")
+                    .isEmpty();
             return new RushHourResult(jam, maxOccupancy, trips);
         }
     }

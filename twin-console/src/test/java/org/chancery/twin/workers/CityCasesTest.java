@@ -18,27 +18,27 @@ import java.util.stream.Collectors;
 import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.Effect;
 import org.chancery.engine.CityCaseService.Job;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineNode;
-import org.chancery.engine.UserTaskService;
 import org.chancery.engine.TextHash;
+import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.processes.city.CityServiceBundles;
 import org.chancery.rules.TestCalendar;
-import org.chancery.twin.CityEntity;
-import org.chancery.twin.TwinEvent;
 import org.chancery.twin.AlertEvidence;
 import org.chancery.twin.CaseArtifact;
-import org.chancery.twin.ReadingQuality;
+import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.ReadingQuality;
+import org.chancery.twin.TwinEvent;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -78,7 +78,8 @@ class CityCasesTest {
         cityCases = engine.city().cityCases();
         checker = engine.newConformanceChecker();
         city = new CityJobFixture(data.resolve("twin"), clock);
-        handlers = city.handlers(engine.city()).stream().collect(Collectors.toMap(TwinJobHandler::topic, handler -> handler));
+        handlers = city.handlers(engine.city()).stream()
+                .collect(Collectors.toMap(TwinJobHandler::topic, handler -> handler));
     }
 
     @AfterAll
@@ -93,7 +94,8 @@ class CityCasesTest {
         city.advanceClock(Duration.ofHours(1));
         List<ConformanceFinding> findings = new ArrayList<>();
         for (; checkedLeaves < engine.ledger().head().size(); checkedLeaves++) {
-            findings.addAll(checker.check(checkedLeaves, engine.ledger().leaf(checkedLeaves).publicPart()));
+            findings.addAll(checker.check(
+                    checkedLeaves, engine.ledger().leaf(checkedLeaves).publicPart()));
         }
         assertThat(findings).isEmpty();
     }
@@ -117,7 +119,8 @@ class CityCasesTest {
         assertThat(city.reportedValues(signals, CityVocabulary.PROGRAMME)).containsOnly("normal");
         assertThat(engine.cases().view(AUDITOR, number).summary().title()).isEqualTo("香樟大道 / Camphor Avenue");
         Effect effect = effect(number);
-        assertThat(List.of(effect.metric(), effect.before(), effect.after())).containsExactly("travelTime", 600.0, 360.0);
+        assertThat(List.of(effect.metric(), effect.before(), effect.after()))
+                .containsExactly("travelTime", 600.0, 360.0);
         assertThat(record(effect.leaf())).contains("\"effectBefore\":600", "\"effectAfter\":360", "\"ordersHash\":\"");
         assertThat(effect.baseline()).contains(750.0);
         assertThat(record(effect.leaf())).contains("\"effectWithout\":750");
@@ -153,7 +156,8 @@ class CityCasesTest {
 
         String inspection = (String) shown.get("inspections");
         complete(INSPECTOR, inspection, "inspect", Map.of("finding", "repaired", "report", "已切回远程控制"));
-        advanceAndRun(71, () -> city.report(signals, ReadingQuality.TRUSTED, Map.of(CityVocabulary.PROGRAMME, "normal")));
+        advanceAndRun(
+                71, () -> city.report(signals, ReadingQuality.TRUSTED, Map.of(CityVocabulary.PROGRAMME, "normal")));
         assertThat(status(inspection)).isEqualTo(CaseService.Status.GRANTED);
     }
 
@@ -162,9 +166,11 @@ class CityCasesTest {
         city.reportTraffic(ReadingQuality.TRUSTED, 48, 1400, 100);
         String number = openCase("ctt", CORRIDOR, "manual");
         complete(OPERATOR, number, "choose", Map.of("plan", "C", "choiceReason", "前方施工"));
-        assertThat(city.reportedValues(city.onCorridor(CityVocabulary.SIGN), CityVocabulary.MESSAGE)).containsOnly("divert");
+        assertThat(city.reportedValues(city.onCorridor(CityVocabulary.SIGN), CityVocabulary.MESSAGE))
+                .containsOnly("divert");
         complete(OPERATOR, number, "override", Map.of("plan", "NONE", "overrideReason", "施工取消"));
-        assertThat(city.reportedValues(city.onCorridor(CityVocabulary.SIGN), CityVocabulary.MESSAGE)).containsOnly("blank");
+        assertThat(city.reportedValues(city.onCorridor(CityVocabulary.SIGN), CityVocabulary.MESSAGE))
+                .containsOnly("blank");
         assertThat(status(number)).isEqualTo(CaseService.Status.GRANTED);
         assertThat(cityCases.effects(100)).extracting(Effect::caseNumber).doesNotContain(number);
     }
@@ -174,7 +180,9 @@ class CityCasesTest {
         List<String> posts = city.linkedIds(CityVocabulary.POST, CityVocabulary.IN_DISTRICT, city.district());
         List.of(215, 222, 311).forEach(index -> city.reportAir(24, index));
         String number = openCase("cte", city.district(), "pollution");
-        assertThat(city.twin.readModel().commands(number)).as("before it is signed").isEmpty();
+        assertThat(city.twin.readModel().commands(number))
+                .as("before it is signed")
+                .isEmpty();
 
         complete(OFFICER, number, "sign", Map.of("signature", "sign"));
         assertThat(city.reportedValues(posts, CityVocabulary.REGIME)).containsOnly("orange");
@@ -224,14 +232,16 @@ class CityCasesTest {
                 .isEmpty();
         storeEvidence("{\"device\":\"urn:ngsi-ld:Meter:school\"}");
         assertThat(artifacts.resolve(OPERATOR, number).getFirst().text()).isPresent();
-        city.twin.describe(List.of(CityEntity.of(CityVocabulary.METER, "school").withProperty(CityVocabulary.PERSONAL, true)));
+        city.twin.describe(
+                List.of(CityEntity.of(CityVocabulary.METER, "school").withProperty(CityVocabulary.PERSONAL, true)));
         assertThat(artifacts.resolve(OPERATOR, number).getFirst().text())
                 .as("a household's by now")
                 .isEmpty();
     }
 
     private static String storeEvidence(String evidence) {
-        city.twin.append(new TwinEvent.DocumentStored(AlertEvidence.COLLECTION, TextHash.of(evidence), Optional.of(evidence)));
+        city.twin.append(
+                new TwinEvent.DocumentStored(AlertEvidence.COLLECTION, TextHash.of(evidence), Optional.of(evidence)));
         return TextHash.of(evidence);
     }
 
@@ -263,7 +273,8 @@ class CityCasesTest {
         List<Job> jobs;
         do {
             jobs = cityCases.fetchAndLock(handlers.keySet(), Duration.ofMinutes(1), 10);
-            jobs.forEach(job -> cityCases.complete(job, handlers.get(job.topic()).handle(job)));
+            jobs.forEach(
+                    job -> cityCases.complete(job, handlers.get(job.topic()).handle(job)));
         } while (!jobs.isEmpty());
     }
 

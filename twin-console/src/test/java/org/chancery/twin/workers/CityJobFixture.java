@@ -13,17 +13,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.engine.CityServices;
-import org.chancery.twin.DeviceCommandService;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.TrafficForecastService;
-import org.chancery.twin.TrafficForecastService.Outcome;
-import org.chancery.twin.TrafficForecastService.Plan;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.DeviceCommand.Stage;
+import org.chancery.twin.DeviceCommandService;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
 import org.chancery.twin.SyntheticCity;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.TrafficForecastService;
+import org.chancery.twin.TrafficForecastService.Outcome;
+import org.chancery.twin.TrafficForecastService.Plan;
 import org.chancery.twin.TwinFixture;
 import org.chancery.twin.rdf.JenaKnowledgeGraph;
 
@@ -90,7 +90,8 @@ final class CityJobFixture implements DeviceCommandService, TrafficForecastServi
         twin.journal()
                 .append(devices.stream()
                         .flatMap(device -> values.entrySet().stream()
-                                .map(value -> new SensorReading(device, value.getKey(), at, value.getValue(), 1, quality)))
+                                .map(value ->
+                                        new SensorReading(device, value.getKey(), at, value.getValue(), 1, quality)))
                         .toList());
     }
 
@@ -99,17 +100,24 @@ final class CityJobFixture implements DeviceCommandService, TrafficForecastServi
         report(
                 onCorridor(CityVocabulary.DETECTOR),
                 quality,
-                Map.of(CityVocabulary.OCCUPANCY, occupancy, CityVocabulary.FLOW, flow, CityVocabulary.TRAVEL_TIME, seconds));
+                Map.of(
+                        CityVocabulary.OCCUPANCY,
+                        occupancy,
+                        CityVocabulary.FLOW,
+                        flow,
+                        CityVocabulary.TRAVEL_TIME,
+                        seconds));
     }
 
     /** Advances by this many hours; one of the district's stations reports this index every hour. */
     void reportAir(int hours, double index) {
-        String station =
-                linkedIds(CityVocabulary.AIR_STATION, CityVocabulary.IN_DISTRICT, district()).getFirst();
+        String station = linkedIds(CityVocabulary.AIR_STATION, CityVocabulary.IN_DISTRICT, district())
+                .getFirst();
         List<SensorReading> readings = new ArrayList<>();
         for (int hour = 0; hour < hours; hour++) {
             advanceClock(Duration.ofHours(1));
-            readings.add(new SensorReading(station, CityVocabulary.AQI, clock.instant().minusSeconds(1), index, 1, ReadingQuality.TRUSTED));
+            readings.add(new SensorReading(
+                    station, CityVocabulary.AQI, clock.instant().minusSeconds(1), index, 1, ReadingQuality.TRUSTED));
         }
         twin.journal().append(readings);
     }
@@ -117,26 +125,29 @@ final class CityJobFixture implements DeviceCommandService, TrafficForecastServi
     /** Returns the distinct values that these devices report. */
     Set<Object> reportedValues(List<String> devices, String attribute) {
         return devices.stream()
-                .flatMap(device ->
-                        Stream.ofNullable(twin.readModel().now().reported(device).get(attribute)))
+                .flatMap(device -> Stream.ofNullable(
+                        twin.readModel().now().reported(device).get(attribute)))
                 .map(SensorReading::value)
                 .collect(Collectors.toSet());
     }
 
     @Override
-    public DeviceCommand execute(String id, String caseNumber, String device, String attribute, String value, Duration timeout) {
+    public DeviceCommand execute(
+            String id, String caseNumber, String device, String attribute, String value, Duration timeout) {
         return twin.readModel().commands(caseNumber).stream()
                 .filter(known -> known.id().equals(id) && known.stage().isFinal())
                 .findFirst()
-                .orElseGet(() ->
-                        send(new DeviceCommand(id, caseNumber, device, attribute, value, Stage.SENT, clock.instant(), "")));
+                .orElseGet(() -> send(
+                        new DeviceCommand(id, caseNumber, device, attribute, value, Stage.SENT, clock.instant(), "")));
     }
 
     private DeviceCommand send(DeviceCommand command) {
         sent.incrementAndGet();
         String reason = failing.getOrDefault(command.device(), "");
-        DeviceCommand end = command.withStage(reason.isEmpty() ? Stage.CONFIRMED : Stage.NOT_APPLIED, command.at(), reason);
-        SensorReading readBack = new SensorReading(command.device(), command.attribute(), command.at(), command.value(), 7, ReadingQuality.TRUSTED);
+        DeviceCommand end =
+                command.withStage(reason.isEmpty() ? Stage.CONFIRMED : Stage.NOT_APPLIED, command.at(), reason);
+        SensorReading readBack = new SensorReading(
+                command.device(), command.attribute(), command.at(), command.value(), 7, ReadingQuality.TRUSTED);
         twin.journal().append(reason.isEmpty() ? List.of(command, readBack, end) : List.of(command, end));
         return end;
     }

@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.chancery.console.sla.ManuallySetClock;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.CityCase;
 import org.chancery.engine.CityCaseService.Job;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.TextHash;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestFault;
 import org.chancery.twin.ReadingQuality;
-import org.chancery.twin.CityVocabulary;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -121,7 +121,8 @@ class CityJobHandlersTest {
                 .containsAllEntriesOf(Map.of("household", true, "ailment", "none"))
                 .doesNotContainKey("place");
         Map<String, String> properties = Map.of("workerInputs", "subject", "workerResults", "energyQuality");
-        Job read = new Job("job", CityCaseService.READ_TOPIC, "first", "step", Map.of("subject", meter.id()), properties);
+        Job read =
+                new Job("job", CityCaseService.READ_TOPIC, "first", "step", Map.of("subject", meter.id()), properties);
         assertThat(new TwinReadHandler(city.twin::current).handle(read))
                 .isEqualTo(Map.of("energyQuality", new CityCaseService.PersonalValue("STUCK")));
     }
@@ -129,7 +130,8 @@ class CityJobHandlersTest {
     @Test
     void commandsToAPersonalDeviceRevealNeitherReadingsNorName() {
         List<String> signals = city.onCorridor(CityVocabulary.SIGNAL);
-        CityEntity signal = city.twin.readModel().now().entity(signals.getFirst()).orElseThrow();
+        CityEntity signal =
+                city.twin.readModel().now().entity(signals.getFirst()).orElseThrow();
         city.twin.describe(List.of(signal.withProperty(CityVocabulary.PERSONAL, true)));
         city.report(List.of(signal.id()), ReadingQuality.TRUSTED, Map.of(CityVocabulary.PROGRAMME, "peak"));
         signals.forEach(id -> city.failing.put(id, "no-answer"));
@@ -150,7 +152,8 @@ class CityJobHandlersTest {
         Map<String, Object> result = runJob(job);
         assertThat(runJob(job)).isEqualTo(result).containsEntry("orders", 6L);
         assertThat(city.sent).hasValue(6);
-        assertThat(city.reportedValues(city.onCorridor(CityVocabulary.SIGN), CityVocabulary.MESSAGE)).isEmpty();
+        assertThat(city.reportedValues(city.onCorridor(CityVocabulary.SIGN), CityVocabulary.MESSAGE))
+                .isEmpty();
         String stored = city.twin
                 .readModel()
                 .document(DeviceCommandIssuer.COLLECTION, (String) result.get("ordersHash"))
@@ -184,7 +187,9 @@ class CityJobHandlersTest {
         List<String> posts = city.linkedIds(CityVocabulary.POST, CityVocabulary.IN_DISTRICT, city.district());
         posts.forEach(post -> city.failing.put(post, "refused"));
         Map<String, Object> blue = Map.of("subject", city.district(), "tier", "blue", "fireworks", "blue");
-        assertThat(runJob(job("twin-post", blue))).containsEntry("notApplied", 1L).containsEntry("ordersLeft", 0L);
+        assertThat(runJob(job("twin-post", blue)))
+                .containsEntry("notApplied", 1L)
+                .containsEntry("ordersLeft", 0L);
         city.advanceClock(Duration.ofHours(1));
         city.report(posts, ReadingQuality.TRUSTED, Map.of(CityVocabulary.REGIME, "normal"));
         Map<String, Object> lifted =
@@ -195,7 +200,9 @@ class CityJobHandlersTest {
     @Test
     void ofAHouseholdsMeterOnlyTheFaultsOfItsMessagesAreLookedAt() {
         CityEntity lamp = CityEntity.of(CityVocabulary.LAMP, "trial").withProperty(CityVocabulary.PERIOD, 60);
-        CityEntity meter = CityEntity.of(CityVocabulary.METER, "trial").withProperty(CityVocabulary.PERIOD, 60).withProperty(CityVocabulary.PERSONAL, true);
+        CityEntity meter = CityEntity.of(CityVocabulary.METER, "trial")
+                .withProperty(CityVocabulary.PERIOD, 60)
+                .withProperty(CityVocabulary.PERSONAL, true);
         city.twin.describe(List.of(lamp, meter));
         assertThat(runJob("twin-device", lamp.id())).containsEntry("ailment", "silent");
         city.report(List.of(lamp.id()), ReadingQuality.TRUSTED, Map.of(CityVocabulary.POWER, 0.4));

@@ -12,9 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.Job;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.twin.TwinJournal;
@@ -35,8 +35,8 @@ class TwinJobWorkerTest {
     private volatile boolean leader = true;
     private volatile Object offered = Set.of();
 
-    private final TwinJobWorker worker =
-            new TwinJobWorker(engine(), stub(TwinJournal.class, (self, method, arguments) -> leader), List.of(new ScriptedHandler()));
+    private final TwinJobWorker worker = new TwinJobWorker(
+            engine(), stub(TwinJournal.class, (self, method, arguments) -> leader), List.of(new ScriptedHandler()));
 
     @AfterEach
     void stop() throws Exception {

@@ -46,7 +46,9 @@ final class ActivityLintRule {
                         .anyMatch(name -> BpmnDom.extension(element, name)
                                 .filter(value -> !value.isBlank())
                                 .isPresent())
-                || BpmnDom.walk(element).anyMatch(part -> BpmnDom.isExtension(part, "connector")); // connectors are rejected by another rule
+                || BpmnDom.walk(element)
+                        .anyMatch(part ->
+                                BpmnDom.isExtension(part, "connector")); // connectors are rejected by another rule
     }
 
     /** §10.5.2: a called process must have a start event without a trigger. */

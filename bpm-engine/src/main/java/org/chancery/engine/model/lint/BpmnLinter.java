@@ -8,8 +8,12 @@ import org.w3c.dom.Element;
 /** Applies all lint rules to one BPMN file. Needs no engine. Thread-safe. */
 public final class BpmnLinter {
 
-    private static final List<BiConsumer<BpmnDefinitions, LintReport>> FILE_RULES =
-            List.of(IdLintRule::check, ReferenceLintRule::check, MessageFlowLintRule::check, ProcessLintRule::check, LinkEventLintRule::checkAcrossScopes);
+    private static final List<BiConsumer<BpmnDefinitions, LintReport>> FILE_RULES = List.of(
+            IdLintRule::check,
+            ReferenceLintRule::check,
+            MessageFlowLintRule::check,
+            ProcessLintRule::check,
+            LinkEventLintRule::checkAcrossScopes);
 
     private static final List<BiConsumer<BpmnScope, LintReport>> SCOPE_RULES = List.of(
             SequenceFlowLintRule::check,

@@ -33,7 +33,8 @@ final class BpmnScope {
         starts = nodesOfKind("startEvent").toList();
         BpmnDom.children(element).filter(at -> BpmnDom.is(at, "sequenceFlow")).forEach(this::connect);
         nodesOfKind("boundaryEvent")
-                .forEach(event -> event.host().ifPresent(host -> host.boundaryEvents().add(event)));
+                .forEach(event ->
+                        event.host().ifPresent(host -> host.boundaryEvents().add(event)));
     }
 
     private void connect(Element at) {

@@ -25,8 +25,9 @@ final class CatchEventLintRule {
                 checkDistinct(node.targets().distinct(), report);
             }
         }
-        List<BpmnNode> errorEnds =
-                scope.nodesOfKind("endEvent").filter(end -> end.hasTrigger("error")).toList();
+        List<BpmnNode> errorEnds = scope.nodesOfKind("endEvent")
+                .filter(end -> end.hasTrigger("error"))
+                .toList();
         Set<String> caught = errorEnds.isEmpty() ? Set.of() : caughtTriggers(scope);
         errorEnds.stream()
                 .filter(end -> !caught.contains("error ") && triggerKeys(end).noneMatch(caught::contains))
@@ -43,7 +44,9 @@ final class CatchEventLintRule {
     private static Set<String> caughtTriggers(BpmnScope scope) {
         Set<String> caught =
                 scope.owner().map(holder -> caughtTriggers(holder.scope())).orElseGet(HashSet::new);
-        Stream.concat(scope.eventSubProcessStarts(), scope.owner().stream().flatMap(holder -> holder.boundaryEvents().stream()))
+        Stream.concat(
+                        scope.eventSubProcessStarts(),
+                        scope.owner().stream().flatMap(holder -> holder.boundaryEvents().stream()))
                 .flatMap(CatchEventLintRule::triggerKeys)
                 .forEach(caught::add);
         return caught;
@@ -60,7 +63,8 @@ final class CatchEventLintRule {
                             .find(definition.getAttribute(trigger + "Ref"))
                             .map(at -> at.getAttribute(IDENTIFYING_ATTRIBUTE.get(trigger)))
                             .orElse("");
-                    boolean unnamed = name.isEmpty() && IDENTIFYING_ATTRIBUTE.get(trigger).equals("name");
+                    boolean unnamed =
+                            name.isEmpty() && IDENTIFYING_ATTRIBUTE.get(trigger).equals("name");
                     return unnamed ? Stream.empty() : Stream.of(trigger + " " + name);
                 });
     }

@@ -13,18 +13,20 @@ final class CompensationLintRule {
 
     static void check(BpmnScope scope, LintReport report) {
         Set<BpmnNode> called = new HashSet<>();
-        scope.nodesOfKind("boundaryEvent").filter(event -> event.hasTrigger("compensate")).forEach(event -> {
-            List<BpmnNode> handlers = scope.file().associationTargets(event.id()).stream()
-                    .flatMap(target -> scope.file().node(target).stream())
-                    .toList();
-            called.addAll(handlers);
-            if (handlers.size() != 1) {
-                report.add(event, "unrunnable.no-compensation");
-            } else if (!handlers.getFirst().isCompensationHandler()
-                    || handlers.getFirst().scope() != scope) {
-                report.add(event, "bpmn.compensation-handler");
-            }
-        });
+        scope.nodesOfKind("boundaryEvent")
+                .filter(event -> event.hasTrigger("compensate"))
+                .forEach(event -> {
+                    List<BpmnNode> handlers = scope.file().associationTargets(event.id()).stream()
+                            .flatMap(target -> scope.file().node(target).stream())
+                            .toList();
+                    called.addAll(handlers);
+                    if (handlers.size() != 1) {
+                        report.add(event, "unrunnable.no-compensation");
+                    } else if (!handlers.getFirst().isCompensationHandler()
+                            || handlers.getFirst().scope() != scope) {
+                        report.add(event, "bpmn.compensation-handler");
+                    }
+                });
         for (BpmnNode node : scope.nodes()) {
             if (node.isCompensationHandler() && !node.isEventSubProcess() && !called.contains(node)) {
                 report.add(node, "unrunnable.compensates-nothing");
@@ -55,7 +57,8 @@ final class CompensationLintRule {
     private static void checkHandlerCount(BpmnScope scope, LintReport report) {
         Stream<BpmnNode> outside = scope.owner().stream().flatMap(holder -> holder.boundaryEvents().stream());
         if (scope.owner().isEmpty()) {
-            compensationEvents(scope.eventSubProcessStarts()).forEach(start -> report.add(start, "unrunnable.compensates-process"));
+            compensationEvents(scope.eventSubProcessStarts())
+                    .forEach(start -> report.add(start, "unrunnable.compensates-process"));
         } else {
             reportDuplicates(Stream.concat(outside, scope.eventSubProcessStarts()), report);
         }

@@ -33,9 +33,11 @@ public final class ConditionCoverage {
         if (exceedLimits(conditions)) {
             return false;
         }
-        List<String> normalized = conditions.stream().map(ConditionCoverage::normalize).toList();
+        List<String> normalized =
+                conditions.stream().map(ConditionCoverage::normalize).toList();
         return normalized.stream().anyMatch(one -> negations(one).anyMatch(normalized::contains))
-                || !matchOnSameVariable(normalized, NAMED_VALUE).isEmpty() // the gateway coverage rule checks the values
+                || !matchOnSameVariable(normalized, NAMED_VALUE)
+                        .isEmpty() // the gateway coverage rule checks the values
                 || coverAllNumbers(matchOnSameVariable(normalized, THRESHOLD));
     }
 
@@ -43,7 +45,8 @@ public final class ConditionCoverage {
     public static Optional<StringComparison> asStringComparison(List<String> conditions) {
         List<Matcher> matches = exceedLimits(conditions)
                 ? List.of()
-                : matchOnSameVariable(conditions.stream().map(ConditionCoverage::normalize).toList(), TEXTS);
+                : matchOnSameVariable(
+                        conditions.stream().map(ConditionCoverage::normalize).toList(), TEXTS);
         Set<String> texts = matches.stream()
                 .flatMap(one -> TEXT.matcher(one.group(2)).results())
                 .map(quoted -> quoted.group().substring(1, quoted.group().length() - 1))
@@ -73,8 +76,10 @@ public final class ConditionCoverage {
 
     /** Returns the matches; empty unless all conditions match the pattern and test the same variable. */
     private static List<Matcher> matchOnSameVariable(List<String> conditions, Pattern pattern) {
-        List<Matcher> matches =
-                conditions.stream().map(pattern::matcher).filter(Matcher::matches).toList();
+        List<Matcher> matches = conditions.stream()
+                .map(pattern::matcher)
+                .filter(Matcher::matches)
+                .toList();
         boolean uniform = matches.size() == conditions.size()
                 && matches.stream().map(one -> one.group(1)).distinct().count() == 1;
         return uniform ? matches : List.of();

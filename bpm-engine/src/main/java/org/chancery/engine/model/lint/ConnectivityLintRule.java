@@ -22,8 +22,9 @@ final class ConnectivityLintRule {
                     && incomingFlowError(node).isEmpty()
                     && !node.isTrue("instantiate")
                     && (hasStart || node.isEvent());
-            boolean missingOutgoing =
-                    node.outgoing().isEmpty() && outgoingFlowError(node).isEmpty() && (hasStart || hasEnd || node.isEvent());
+            boolean missingOutgoing = node.outgoing().isEmpty()
+                    && outgoingFlowError(node).isEmpty()
+                    && (hasStart || hasEnd || node.isEvent());
             if (missingIncoming && missingOutgoing) {
                 report.add(node, "bpmn.unconnected");
             } else if (missingIncoming) {
@@ -42,7 +43,9 @@ final class ConnectivityLintRule {
         if (node.is("boundaryEvent")) {
             return Optional.of("bpmn.into-boundary");
         }
-        return node.is("intermediateCatchEvent") && node.hasTrigger("link") ? Optional.of("bpmn.into-link") : handlerFlowError(node);
+        return node.is("intermediateCatchEvent") && node.hasTrigger("link")
+                ? Optional.of("bpmn.into-link")
+                : handlerFlowError(node);
     }
 
     private static Optional<String> outgoingFlowError(BpmnNode node) {
@@ -52,7 +55,9 @@ final class ConnectivityLintRule {
         if (node.is("boundaryEvent") && node.hasTrigger("compensate")) {
             return Optional.of("bpmn.compensation-flow");
         }
-        return node.is("intermediateThrowEvent") && node.hasTrigger("link") ? Optional.of("bpmn.out-of-link") : handlerFlowError(node);
+        return node.is("intermediateThrowEvent") && node.hasTrigger("link")
+                ? Optional.of("bpmn.out-of-link")
+                : handlerFlowError(node);
     }
 
     private static Optional<String> handlerFlowError(BpmnNode node) {

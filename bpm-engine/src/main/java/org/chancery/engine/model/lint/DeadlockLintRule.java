@@ -20,8 +20,9 @@ final class DeadlockLintRule {
             return; // every node without an incoming flow gets a token
         }
         TokenFlowGraph graph = new TokenFlowGraph(scope);
-        Set<BpmnNode> forked =
-                graph.reachableFrom(scope.nodes().stream().filter(DeadlockLintRule::isFork).flatMap(fork -> graph.successors(fork).stream()));
+        Set<BpmnNode> forked = graph.reachableFrom(scope.nodes().stream()
+                .filter(DeadlockLintRule::isFork)
+                .flatMap(fork -> graph.successors(fork).stream()));
         Set<BpmnNode> repeated = graph.reachableFrom(scope.nodes().stream().filter(DeadlockLintRule::mayRepeat));
         scope.nodesOfKind("parallelGateway")
                 .filter(join -> join.incoming().size() > 1)
@@ -41,7 +42,9 @@ final class DeadlockLintRule {
 
     /** Returns whether the node can emit more than one token per instance of its scope. */
     private static boolean mayRepeat(BpmnNode node) {
-        return node.incoming().size() > 1 && !node.is("parallelGateway") || !node.isInterrupting() || node.hasTrigger("link");
+        return node.incoming().size() > 1 && !node.is("parallelGateway")
+                || !node.isInterrupting()
+                || node.hasTrigger("link");
     }
 
     /** Returns whether two incoming flows come directly from different branches of a choice that is made only once. */

@@ -57,7 +57,8 @@ final class EventTriggerLintRule {
 
     private static void check(BpmnNode event, LintReport report) {
         Position position = Position.of(event);
-        List<String> triggers = event.definitions().stream().map(BpmnNode::trigger).toList();
+        List<String> triggers =
+                event.definitions().stream().map(BpmnNode::trigger).toList();
         if (!position.allowed.containsAll(triggers.isEmpty() ? List.of(NONE) : triggers)) {
             report.add(event, position.code);
         } else if (!event.isInterrupting() && (event.hasTrigger("error") || event.hasTrigger("cancel"))) {
@@ -83,7 +84,12 @@ final class EventTriggerLintRule {
             case "signal" -> checkNamedReference(event, definition, "signal", "name", report);
             case "error", "escalation" -> {
                 if (event.isThrowing()) {
-                    checkNamedReference(event, definition, BpmnNode.trigger(definition), BpmnNode.trigger(definition) + "Code", report);
+                    checkNamedReference(
+                            event,
+                            definition,
+                            BpmnNode.trigger(definition),
+                            BpmnNode.trigger(definition) + "Code",
+                            report);
                 }
             }
             case "conditional" ->
@@ -98,12 +104,14 @@ final class EventTriggerLintRule {
     }
 
     /** Dangling references are reported by {@link ReferenceLintRule}. */
-    private static void checkNamedReference(BpmnNode node, Element owner, String trigger, String attribute, LintReport report) {
+    private static void checkNamedReference(
+            BpmnNode node, Element owner, String trigger, String attribute, LintReport report) {
         String reference = owner.getAttribute(trigger + "Ref");
         boolean nameless = node.scope()
                 .file()
                 .find(reference)
-                .filter(at -> BpmnDom.is(at, trigger) && at.getAttribute(attribute).isBlank())
+                .filter(at ->
+                        BpmnDom.is(at, trigger) && at.getAttribute(attribute).isBlank())
                 .isPresent();
         if (reference.isEmpty() || nameless) {
             report.add(node, "unrunnable.which-" + trigger);

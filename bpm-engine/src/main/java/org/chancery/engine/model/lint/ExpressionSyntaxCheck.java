@@ -36,7 +36,9 @@ final class ExpressionSyntaxCheck {
 
     /** Any text around or between {@code ${…}} makes the result a string. */
     static boolean isSingleExpression(String text) {
-        return (text.startsWith("${") || text.startsWith("#{")) && text.endsWith("}") && !containsExpression(text.substring(2));
+        return (text.startsWith("${") || text.startsWith("#{"))
+                && text.endsWith("}")
+                && !containsExpression(text.substring(2));
     }
 
     static boolean containsExpression(String text) {

@@ -27,7 +27,9 @@ final class ExtensionLintRule {
                     .forEach(part -> check(part, report));
             checkBindings(node.element(), report);
             checkParameters(node, report);
-            node.children("extensionElements").flatMap(BpmnDom::children).forEach(element -> checkComplete(element, report));
+            node.children("extensionElements")
+                    .flatMap(BpmnDom::children)
+                    .forEach(element -> checkComplete(element, report));
         }
     }
 
@@ -35,7 +37,8 @@ final class ExtensionLintRule {
         BOOLEANS.stream()
                 .filter(name -> element.getAttribute(name).strip().equals("1"))
                 .forEach(name -> report.add(element, "unrunnable.boolean", name));
-        if (setting(element, "type").equals("external") && setting(element, "topic").isBlank()) {
+        if (setting(element, "type").equals("external")
+                && setting(element, "topic").isBlank()) {
             report.add(element, "unrunnable.no-topic");
         }
         if (!setting(element, "delegateExpression").isEmpty()
@@ -59,8 +62,9 @@ final class ExtensionLintRule {
                 .flatMap(BpmnDom::children)
                 .filter(element -> BpmnDom.isExtension(element, "inputOutput"))
                 .toList();
-        boolean outputs =
-                mappings.stream().flatMap(BpmnDom::children).anyMatch(element -> BpmnDom.isExtension(element, "outputParameter"));
+        boolean outputs = mappings.stream()
+                .flatMap(BpmnDom::children)
+                .anyMatch(element -> BpmnDom.isExtension(element, "outputParameter"));
         boolean noMappingsAllowed =
                 node.isGateway() || node.is("startEvent") || node.is("boundaryEvent") || node.isEventSubProcess();
         boolean noOutputsAllowed = node.is("endEvent")
@@ -73,7 +77,8 @@ final class ExtensionLintRule {
     /** Reports entries that were added in the properties panel but left empty. */
     private static void checkComplete(Element element, LintReport report) {
         boolean isMapping = BpmnDom.isExtension(element, "in") || BpmnDom.isExtension(element, "out");
-        boolean isListener = BpmnDom.isExtension(element, "executionListener") || BpmnDom.isExtension(element, "taskListener");
+        boolean isListener =
+                BpmnDom.isExtension(element, "executionListener") || BpmnDom.isExtension(element, "taskListener");
         if (isMapping
                 && !hasAnyAttribute(element, "variables", "businessKey")
                 && !(hasAnyAttribute(element, "source", "sourceExpression") && hasAnyAttribute(element, "target"))) {

@@ -19,7 +19,8 @@ final class LinkEventLintRule {
         Set<BpmnNode> used = new HashSet<>();
         scope.nodesOfKind("intermediateThrowEvent")
                 .forEach(event -> name(event).ifPresent(name -> {
-                    Optional<BpmnNode> catchEvent = explicitTarget(event).or(() -> Optional.ofNullable(catchEvents.get(name)));
+                    Optional<BpmnNode> catchEvent =
+                            explicitTarget(event).or(() -> Optional.ofNullable(catchEvents.get(name)));
                     catchEvent.ifPresent(used::add);
                     if (catchEvent.isEmpty()) {
                         report.add(event.element(), "bpmn.link-nowhere", name);

@@ -16,8 +16,8 @@ final class ProcessLintRule {
         }
         file.processes()
                 .filter(process -> !BpmnLinter.isExecutable(process))
-                .forEach(process ->
-                        report.add(process, file.hasExecutableProcess() ? "advice.only-drawn" : "unrunnable.not-executable"));
+                .forEach(process -> report.add(
+                        process, file.hasExecutableProcess() ? "advice.only-drawn" : "unrunnable.not-executable"));
         BpmnDom.children(file.root())
                 .filter(at -> BpmnDom.is(at, "import"))
                 .forEach(at -> report.add(at, "unrunnable.import", at.getAttribute("location")));

@@ -50,20 +50,25 @@ final class ReferenceLintRule {
             }
             BpmnDom.attributes(element)
                     .filter(attribute -> attribute.getNamespaceURI() == null)
-                    .forEach(attribute -> checkReference(file, element, attribute.getLocalName(), attribute.getNodeValue(), report));
+                    .forEach(attribute ->
+                            checkReference(file, element, attribute.getLocalName(), attribute.getNodeValue(), report));
             if (BpmnDom.MODEL.equals(element.getNamespaceURI()) && KINDS.containsKey(element.getLocalName())) {
                 checkReference(file, element, element.getLocalName(), element.getTextContent(), report);
             }
         }
     }
 
-    private static void checkReference(BpmnDefinitions file, Element element, String name, String reference, LintReport report) {
+    private static void checkReference(
+            BpmnDefinitions file, Element element, String name, String reference, LintReport report) {
         if (!KINDS.containsKey(name) || file.isImported(element, reference) || isType(name, reference)) {
             return;
         }
         Optional<Element> target = file.find(reference);
         if (target.isEmpty()) {
-            report.add(element, name.equals("bpmnElement") ? staleShapeCode(file, element) : "bpmn.dangling", reference.strip());
+            report.add(
+                    element,
+                    name.equals("bpmnElement") ? staleShapeCode(file, element) : "bpmn.dangling",
+                    reference.strip());
         } else if (!KINDS.get(name).test(target.get())) {
             report.add(element, "bpmn.wrong-reference", reference.strip());
         } else if (name.equals("flowNodeRef")

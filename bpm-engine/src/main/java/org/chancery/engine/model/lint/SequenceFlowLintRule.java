@@ -36,7 +36,8 @@ final class SequenceFlowLintRule {
         if (elsewhere.isEmpty()) {
             report.add(flow.element(), "bpmn.flow-loose", end);
         } else {
-            report.add(flow.element(), BpmnNode.isFlowNode(elsewhere.get()) ? "bpmn.flow-across" : "bpmn.flow-end", end);
+            report.add(
+                    flow.element(), BpmnNode.isFlowNode(elsewhere.get()) ? "bpmn.flow-across" : "bpmn.flow-end", end);
         }
     }
 

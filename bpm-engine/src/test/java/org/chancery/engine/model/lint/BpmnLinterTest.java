@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.junit.jupiter.api.AfterAll;
@@ -46,7 +46,8 @@ class BpmnLinterTest {
     @BeforeAll
     static void open() {
         String called = BpmnShorthandParser.bpmn("start > end").replace("id='p'", "id='licence'");
-        fixture = new UngatedEngineFixture(UngatedEngineFixture.files("licence.bpmn", called), Map.of("work", context -> {}), Map.of());
+        fixture = new UngatedEngineFixture(
+                UngatedEngineFixture.files("licence.bpmn", called), Map.of("work", context -> {}), Map.of());
     }
 
     @AfterAll
@@ -94,7 +95,8 @@ class BpmnLinterTest {
     @Test
     void fileWithoutAProcessIsRejected() {
         String empty = BpmnShorthandParser.bpmn("").replaceFirst("<process .*</process>", "");
-        assertThat(describe(check(ModelFiles.of(Map.of("p.bpmn", empty))).errors())).contains("unrunnable.no-process@file");
+        assertThat(describe(check(ModelFiles.of(Map.of("p.bpmn", empty))).errors()))
+                .contains("unrunnable.no-process@file");
     }
 
     @Test

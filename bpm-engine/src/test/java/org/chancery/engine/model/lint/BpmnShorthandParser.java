@@ -182,7 +182,8 @@ final class BpmnShorthandParser {
             case "timer" -> addEventDefinition(part, word, "", element("timeDuration", value == null ? "P1D" : value));
             case "date" -> addEventDefinition(part, "timer", "", element("timeDate", value));
             case "cycle" -> addEventDefinition(part, "timer", "", element("timeCycle", value));
-            case "when" -> addEventDefinition(part, "conditional", "", condition("condition", value == null ? "${a}" : value));
+            case "when" ->
+                addEventDefinition(part, "conditional", "", condition("condition", value == null ? "${a}" : value));
             case "link" -> addEventDefinition(part, word, "name='" + (value == null ? "L" : value) + "'", "");
             case "compensate" -> addEventDefinition(part, word, value == null ? "" : "activityRef='" + value + "'", "");
             case "cancel", "terminate" -> addEventDefinition(part, word, "", "");
@@ -207,7 +208,8 @@ final class BpmnShorthandParser {
             if (arrow.startsWith(">*")) {
                 parts.get(from).attributes.put("default", from + "-" + to);
             }
-            String expression = arrow.endsWith("]") ? arrow.substring(arrow.indexOf('[') + 1, arrow.length() - 1) : "${a}";
+            String expression =
+                    arrow.endsWith("]") ? arrow.substring(arrow.indexOf('[') + 1, arrow.length() - 1) : "${a}";
             boolean conditional = arrow.endsWith("]") || arrow.endsWith("?");
             scope.content.add("<sequenceFlow" + ends + ">"
                     + (conditional ? condition("conditionExpression", expression) : "") + "</sequenceFlow>");
