@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A TCP load balancer for a cluster on one machine. All connections go to one node, because UI state is local to a
  * node. Failover is immediate if that node refuses connections, and delayed if it is only not ready, because switching
- * reloads all pages. On separate machines, use a TLS-terminating proxy instead (OPERATING).
+ * reloads all pages. On separate machines, use a TLS-terminating proxy instead.
  */
 final class DevLoadBalancer implements AutoCloseable {
 

@@ -50,7 +50,7 @@ class SelfHealingIT extends ThreeNodeFixture {
         nodes.put(node, new Node(ledgerNode, engine));
     }
 
-    /** Follows OPERATING: only the store is moved away, so the database and ledger state are ahead of it. */
+    /** As documented, only the store is moved away, so the database and ledger state are ahead of it. */
     @Test
     void nodeWithADamagedStoreRejectsAndIsRebuilt() throws Exception {
         int damaged = leader();

@@ -103,8 +103,8 @@ record PreparedLogKey(
         VerifierKey key = new VerifierKey(config.origin(), SignatureAlgorithm.P256, publicKey);
         if (key.equals(previous)) {
             throw rejection("the token's key '" + label
-                    + "' is already the active key. Create another one there under a new label (OPERATING,"
-                    + " keys), and use that");
+                    + "' is already the active key. Create another one there under a new label"
+                    + " (docs/how-to/manage-keys.md), and use that");
         }
         if (files.isRevoked(key)) {
             throw rejection(

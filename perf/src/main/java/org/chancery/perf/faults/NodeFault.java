@@ -113,7 +113,7 @@ enum NodeFault {
                 cluster.hosts().network().heal(node);
             case DISK_FULL -> {
                 cluster.hosts().disk(node).freeSpace();
-                cluster.kill(node); // a node detects failed writes at startup (OPERATING.md)
+                cluster.kill(node); // a node detects failed writes at startup
                 cluster.start(node);
             }
             case DISK_SLOW -> cluster.hosts().disk(node).unthrottle(cluster.pid(node));
