@@ -196,7 +196,7 @@ class BackupCommandIT {
         }
         CommandRun audit = CommandRun.of(out -> new AuditCommand(Locale.ENGLISH, out, out).run(List.of(whole)));
         assertThat(audit.text())
-                .containsSubsequence("Shard main", "agree", "Shard east", "forged", "folder engine/shards/east/h2");
+                .containsSubsequence("Shard main", "agree", "Shard east", "forged", "directory engine/shards/east/h2");
         assertThat(audit.exit()).isEqualTo(AuditCommand.DIFFERS);
         CommandRun repair = CommandRun.of(
                 out -> new RepairCommand(Locale.ENGLISH, out, out).run(List.of(whole, "a row was edited in a drill")));

@@ -112,7 +112,7 @@ public final class SlaClockVerifier {
                 default -> terms.ifPresent(clockTerms -> checkDueDates(clockTerms, transition));
             }
         } catch (IllegalArgumentException | DateTimeException e) {
-            object(ViolationType.INCOMPLETE, Map.of());
+            addViolation(ViolationType.INCOMPLETE, Map.of());
         }
         return List.copyOf(violations);
     }
@@ -176,10 +176,10 @@ public final class SlaClockVerifier {
                 || pauses.stream().anyMatch(before -> before.reason().equals(pause.reason()))
                 || paused && !pause.from().isAfter(pauses.getLast().until())
                 || pause.from().isAfter(dates.get().statutory())) {
-            object(ViolationType.PAUSE, Map.of("ground", pause.reason()));
+            addViolation(ViolationType.PAUSE, Map.of("ground", pause.reason()));
         }
         if (pause.from().isBefore(recordedAt.minus(TOLERANCE))) {
-            object(ViolationType.TIME, Map.of("told", pause.from().toString(), "at", recordedAt.toString()));
+            addViolation(ViolationType.TIME, Map.of("told", pause.from().toString(), "at", recordedAt.toString()));
         }
         checkNotAfter(pause.from(), recordedAt);
         pauses.add(pause);
@@ -206,7 +206,7 @@ public final class SlaClockVerifier {
         if (extended
                 || terms.orElseThrow().extension().isEmpty()
                 || recordedAt.minus(TOLERANCE).isAfter(dates.get().statutory())) {
-            object(ViolationType.EXTENSION, Map.of());
+            addViolation(ViolationType.EXTENSION, Map.of());
         }
         extended = true;
         datesPending = true;
@@ -217,7 +217,7 @@ public final class SlaClockVerifier {
         Instant due =
                 limit.equals("PROMISED") ? dates.get().promised() : dates.get().statutory();
         if (!escalated.add(limit) || recordedAt.plus(TOLERANCE).isBefore(due)) {
-            object(ViolationType.ESCALATION, Map.of());
+            addViolation(ViolationType.ESCALATION, Map.of());
         }
     }
 
@@ -250,17 +250,17 @@ public final class SlaClockVerifier {
 
     private void checkDate(Instant claimed, Instant expected) {
         if (!claimed.equals(expected)) {
-            object(ViolationType.DATE, Map.of("told", claimed.toString(), "expected", expected.toString()));
+            addViolation(ViolationType.DATE, Map.of("told", claimed.toString(), "expected", expected.toString()));
         }
     }
 
     private void checkNotAfter(Instant claimed, Instant recordedAt) {
         if (claimed.isAfter(recordedAt.plus(TOLERANCE))) {
-            object(ViolationType.TIME, Map.of("told", claimed.toString(), "at", recordedAt.toString()));
+            addViolation(ViolationType.TIME, Map.of("told", claimed.toString(), "at", recordedAt.toString()));
         }
     }
 
-    private void object(ViolationType type, Map<String, String> details) {
+    private void addViolation(ViolationType type, Map<String, String> details) {
         violations.add(new Violation(type, details));
     }
 

@@ -58,7 +58,7 @@ class HolidayCalendarTest {
                 "2026-01-01,holiday,x|2026-01-01 is not in 2027",
                 "2027-01-01,off,x|holiday or workday",
                 "2027-01-01,holiday|day,kind,note",
-                "2027年1月1日,holiday,x|is no day",
+                "2027年1月1日,holiday,x|is not a date",
             })
     void invalidLineIsReported(String row, String problem) throws IOException {
         Path file = Files.writeString(directory.resolve("cn-2027.csv"), HEADER + row + "\n");
@@ -75,7 +75,7 @@ class HolidayCalendarTest {
     @CsvSource({
         "'# status: official\n2027-01-01,holiday,x', 1, no line '# year:",
         "'# year: 2027\n2027-01-01,holiday,x', 1, no line '# status:",
-        "'# status: official\n# year: next\n2027-01-01,holiday,x', 2, is no year",
+        "'# status: official\n# year: next\n2027-01-01,holiday,x', 2, is not a year",
         "'# year: 2027\n# status: perhaps\n2027-01-01,holiday,x', 2, 'the status is'",
         "'# year: 2027\n# status: official\nday,kind,note', 3, without naming a day",
         "'# year: 2027\n# status: official\n2027-01-01,holiday,x\n2027-01-01,workday,x', 4, appears twice",

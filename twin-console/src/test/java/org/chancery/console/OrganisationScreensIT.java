@@ -181,7 +181,7 @@ class OrganisationScreensIT {
         new FormJsPage(deputy).submitUntil(deputy.locator(".notice-done"));
         deputy.navigate("case/" + task.caseNumber());
         assertThat(deputy.locator(".trail")).containsText("assigned to Wang Min");
-        assertThat(deputy.locator(".trail > ol > li:has-text('acted as a deputy for Wang Min')"))
+        assertThat(deputy.locator(".trail > ol > li:has-text('acted as a substitute for Wang Min')"))
                 .containsText("Li Ming");
         deputy.navigate("substitutions");
         button(deputy, "End now: Li Ming for Wang Min").click();

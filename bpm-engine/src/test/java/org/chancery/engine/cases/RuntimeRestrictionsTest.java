@@ -52,7 +52,7 @@ class RuntimeRestrictionsTest {
     void expressionsAndScriptsAreConfinedAtRunTimeToo() {
         var expressions = fixture.configuration.getExpressionManager();
         assertThatThrownBy(() -> expressions.createExpression("${''.getClass()}"))
-                .hasMessageContaining("refused");
+                .hasMessageContaining("is rejected");
         var scripts = fixture.configuration.getScriptEngineResolver();
         for (String language :
                 List.of("groovy", "javascript", "ecmascript", "python", "FEEL-unary-tests", "feel-scala")) {

@@ -174,7 +174,10 @@ class BpmnDiffTest {
     void orderOfAChoiceMeansSomethingAndThatOfTheFileDoesNot() {
         String no = flow("no", "fit", "refused");
         String first = flow("f1", "start", "check");
-        assertThat(diff(no, "", first, no + first)).singleElement().asString().matches("CHANGES .* another turn .*");
+        assertThat(diff(no, "", first, no + first))
+                .singleElement()
+                .asString()
+                .matches("CHANGES .* in a different order.*");
         assertThat(diff(first, "", END, first + END)).isEmpty();
     }
 

@@ -106,6 +106,6 @@ class ModelFilesDiffTest {
                 ModelDiffFixture.between(Map.of("t.properties", ""), Map.of("t.properties", labels + "status.X=y"));
         assertThat(changes).hasSize(ModelFilesDiff.MAX_PER_SEVERITY + 2);
         assertThat(changes.getFirst()).startsWith("CHANGES");
-        assertThat(changes.getLast()).isEqualTo("COSMETIC Further changes of this weight are not listed: 7.");
+        assertThat(changes.getLast()).isEqualTo("COSMETIC Further changes of this severity are not listed: 7.");
     }
 }

@@ -111,7 +111,7 @@ class GatedRestTest {
         assertThat(response.headers().firstValue("Retry-After")).contains("5");
         assertThat(RestServerFixture.json(response).path("reason").asText()).isEqualTo("no-quorum");
         assertThat(RestServerFixture.json(response).path("message").asText())
-                .contains("majority", "Nothing was changed", "try again");
+                .contains("Too few ledger nodes", "Nothing was changed", "try again");
     }
 
     @Test

@@ -59,8 +59,9 @@
  * </pre>
  *
  * <p>A version 2 receipt has the log's signatures first, Ed25519 before {@linkplain SignatureAlgorithm others}, then
- * the cosignatures. It has no {@code extra} line and uses only canonical base64, numbers and JSON. Any change is
- * detected, except in signatures of unknown witnesses, which are ignored. A receipt is valid as of its checkpoint: only
- * a later record can show that a status was superseded.
+ * the cosignatures. It has no {@code extra} line and uses only canonical base64, numbers and JSON. A holder can withhold
+ * values, but cannot alter them or the record. Signatures of unknown witnesses are ignored.
+ *
+ * <p>A receipt is valid as of its checkpoint: only a later record can show that a status was superseded.
  */
 package org.chancery.ledger.verify;

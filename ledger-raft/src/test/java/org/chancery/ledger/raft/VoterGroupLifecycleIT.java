@@ -66,7 +66,7 @@ class VoterGroupLifecycleIT {
             // These reasons come from the check before the proposal; an append that times out gives another.
             assertThatThrownBy(() -> ledger.append(VoterGroupFixture.entry(UUID.randomUUID()), term))
                     .isInstanceOf(LedgerException.NoQuorum.class)
-                    .hasMessageMatching(".*(1 of 3 voters answer|this voter does not lead the group).*");
+                    .hasMessageMatching(".*(1 of 3 voters respond|this voter does not lead the group).*");
             assertThat(ledger.head()).isEqualTo(before);
             assertThat(ledger.status().quorum()).isFalse();
             assertThat(ledger.status().peers())

@@ -139,7 +139,7 @@ class CertificateFindingOutputTest {
                 recorded));
         assertThat(verify(Locale.ENGLISH))
                 .contains("at register (completed without being claimed) is recorded: Auditor of Audit Office gave the"
-                        + " ground, Administrator of Market Regulation (registrar) confirmed it.");
+                        + " reason, Administrator of Market Regulation (registrar) confirmed it.");
         assertThat(verify(Locale.SIMPLIFIED_CHINESE)).contains("（未领取即完成）已登记：审计局审计员写明理由，市场监管局（登记机关）管理员确认。理由：ill");
     }
 

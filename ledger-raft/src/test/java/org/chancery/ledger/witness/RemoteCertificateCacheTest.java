@@ -211,7 +211,7 @@ class RemoteCertificateCacheTest {
             await(() -> !poller.certificates("c", 1).isEmpty());
             log.statuses.put("/" + Witness.originHash(ORIGIN) + "/lawfulness", 500);
             await(() -> poller.failure(CertifyingWitnessFixture.NAME)
-                    .filter(failure -> failure.reason().contains("answers 500"))
+                    .filter(failure -> failure.reason().contains("returned 500"))
                     .isPresent());
             serve(court.sign(court.statement("d", 2, 2, "followed"), early.at()));
             await(() -> !poller.certificates("d", 2).isEmpty());

@@ -54,7 +54,7 @@ class WitnessClientStateTest {
             throw new IllegalArgumentException("URI with undefined scheme");
         }));
         assertThat(state.cosign(log.checkpoint(9), log.head(9), view(log))).isEmpty();
-        assertThat(errorOf(state).orElseThrow()).contains("unreachable", "undefined scheme");
+        assertThat(errorOf(state).orElseThrow()).contains("request failed", "undefined scheme");
     }
 
     @Test

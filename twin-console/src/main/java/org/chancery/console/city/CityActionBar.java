@@ -60,7 +60,8 @@ class CityActionBar extends Div {
         for (int i = 0; i < actions.size(); i++) {
             int index = i;
             String key = actions.get(i).key();
-            NativeButton button = button("city-act-" + key, "city.act." + key, () -> openForm(offered.get(index)));
+            NativeButton button =
+                    actionButton("city-act-" + key, "city.act." + key, () -> openForm(offered.get(index)));
             button.setClassName("primary", key.equals("acknowledge"));
             buttons.add(button);
         }
@@ -69,9 +70,10 @@ class CityActionBar extends Div {
     private void openForm(Action action) {
         Form actionForm = action.form().get();
         outcome.removeAll();
-        NativeButton confirm = button("city-confirm", "city.act." + action.key(), () -> submit(action, actionForm));
+        NativeButton confirm =
+                actionButton("city-confirm", "city.act." + action.key(), () -> submit(action, actionForm));
         confirm.addClassName("primary");
-        NativeButton cancel = button("city-cancel", "city.act.cancel", () -> {
+        NativeButton cancel = actionButton("city-cancel", "city.act.cancel", () -> {
             closeForm();
             getElement().executeJs("document.getElementById($0)?.focus()", "city-act-" + action.key());
         });
@@ -117,7 +119,7 @@ class CityActionBar extends Div {
         buttons.setVisible(true);
     }
 
-    private NativeButton button(String id, String key, Runnable onClick) {
+    private NativeButton actionButton(String id, String key, Runnable onClick) {
         NativeButton button = new NativeButton(context.formatter().t(key), click -> onClick.run());
         button.setId(id);
         button.setClassName("action");

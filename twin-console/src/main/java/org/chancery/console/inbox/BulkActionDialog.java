@@ -164,7 +164,7 @@ class BulkActionDialog extends HtmlContainer {
         inputArea.removeAll();
         show();
         Consumer<Integer> progress = addProgressBar("inbox.bulk.progress", bulk.remaining());
-        NativeButton stop = button("bulk-stop", formatter.t("inbox.bulk.stop"), () -> stopped.set(true));
+        NativeButton stop = actionButton("bulk-stop", formatter.t("inbox.bulk.stop"), () -> stopped.set(true));
         buttons.add(stop);
         stop.focus();
         runInBackground(
@@ -226,7 +226,7 @@ class BulkActionDialog extends HtmlContainer {
             buttons.add(primaryButton(formatter.t("inbox.bulk.resume"), () -> run(bulk, undoable)));
         }
         if (undoable && bulk.done() > 0) {
-            buttons.add(button("bulk-undo", formatter.t("inbox.bulk.undo"), () -> {
+            buttons.add(actionButton("bulk-undo", formatter.t("inbox.bulk.undo"), () -> {
                 title.setText(formatter.t("inbox.bulk.undo.title"));
                 run(bulk.undo(), false);
             }));
@@ -271,16 +271,16 @@ class BulkActionDialog extends HtmlContainer {
     }
 
     private NativeButton closeButton(String key) {
-        return button("bulk-close", formatter.t(key), () -> getElement().callJsFunction("close"));
+        return actionButton("bulk-close", formatter.t(key), () -> getElement().callJsFunction("close"));
     }
 
     private static NativeButton primaryButton(String text, Runnable action) {
-        NativeButton button = button("bulk-go", text, action);
+        NativeButton button = actionButton("bulk-go", text, action);
         button.addClassName("primary");
         return button;
     }
 
-    private static NativeButton button(String id, String text, Runnable action) {
+    private static NativeButton actionButton(String id, String text, Runnable action) {
         NativeButton button = new NativeButton(text, click -> action.run());
         button.setId(id);
         button.addClassName("action");

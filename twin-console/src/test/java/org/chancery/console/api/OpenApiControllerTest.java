@@ -60,7 +60,7 @@ class OpenApiControllerTest {
 
     @Test
     void caseIsDescribedAsItIsAnsweredAndAReceiptNeedsNoAccount() {
-        JsonNode ended = document.at("/components/schemas/CaseService.Case/properties/ended/oneOf");
+        JsonNode ended = document.at("/components/schemas/Case.Case/properties/ended/oneOf");
 
         assertThat(ended.toString()).contains("date-time", "null");
         assertThat(document.at("/paths/~1api~1receipts~1{leaf}/get/security").toString())

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class ConsoleMessagesTest {
 
     private static final Pattern KEY = Pattern.compile(
-            "(?:\\bt|getTranslation|\\bitem|link|button|muted)\\((?:nav, )?\"([a-z][A-Za-z.-]+[a-z])\"");
+            "(?:\\bt|getTranslation|\\bitem|link|button|muted)\\(\\s*(?:nav, )?\"([a-z][A-Za-z.-]+[a-z])\"");
     private static final Pattern PARAMETER = Pattern.compile("\\{[^}]+}");
 
     @Test

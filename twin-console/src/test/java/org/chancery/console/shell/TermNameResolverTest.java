@@ -76,7 +76,8 @@ class TermNameResolverTest {
         Map<String, String> colleagues =
                 Map.of("actor", "a2V5LW9uZQ", "actorOrg", "amr", "holder", "a2V5LXR3bw", "holderOrg", "amr");
         assertThat(render(Locale.ENGLISH, "other-holder", colleagues))
-                .contains("a clerk of Market Regulation (registrar), although another clerk of Market Regulation");
+                .contains(
+                        "a clerk of Market Regulation (registrar), although it was assigned to another clerk of Market Regulation");
         assertThat(render(Locale.ENGLISH, "other-holder", Map.of("actor", "k1", "holder", "k2", "actorOrg", "public")))
                 .contains("by someone not named here, although");
         StructuredMessage message = new FindingMessages(Locale.ENGLISH)

@@ -264,7 +264,10 @@ class SlaReferenceCasesIT {
     @Requires(Tool.CHROMIUM)
     void verifierInABrowserNamesAnOfficeThatMiscounts() throws IOException {
         assertThat(browserVerifierOutput(MISCOUNTED_CASE))
-                .contains("Legal deadline 5 January 2027 at 18:00:00", "does not follow", "tell them 2027-01-01")
+                .contains(
+                        "Legal deadline 5 January 2027 at 18:00:00",
+                        "does not follow",
+                        "according to the entries 2027-01-01")
                 .doesNotContain("The recorded deadlines follow");
         verifierPage.screenshot(new Page.ScreenshotOptions()
                 .setPath(Path.of("target/screens/page-miscounted.png"))

@@ -56,7 +56,7 @@ class TwinJobWorkerTest {
         offerJob("election");
         assertThat(events.take()).isEqualTo("begun");
         offerJob("quick");
-        assertThat(events.take()).isEqualTo("finish quick");
+        assertThat(events.take()).isEqualTo("complete quick");
         worker.close();
         assertThat(events).isEmpty();
     }
@@ -67,9 +67,9 @@ class TwinJobWorkerTest {
         assertThat(events.take()).isEqualTo("begun");
         offerJob("slow");
         offerJob("quick");
-        assertThat(events.take()).isEqualTo("finish quick");
+        assertThat(events.take()).isEqualTo("complete quick");
         proceed.release();
-        assertThat(events.take()).isEqualTo("finish slow");
+        assertThat(events.take()).isEqualTo("complete slow");
     }
 
     @Test
@@ -82,8 +82,8 @@ class TwinJobWorkerTest {
             return List.of(job("slow"));
         });
         offerJob("quick");
-        assertThat(events.take()).isEqualTo("finish slow");
-        assertThat(events.take()).isEqualTo("finish quick");
+        assertThat(events.take()).isEqualTo("complete slow");
+        assertThat(events.take()).isEqualTo("complete quick");
         worker.close();
         assertThat(events).isEmpty();
     }
@@ -94,7 +94,7 @@ class TwinJobWorkerTest {
             throw new IllegalStateException("a shard is closing");
         });
         offerJob("quick");
-        assertThat(events.take()).isEqualTo("finish quick");
+        assertThat(events.take()).isEqualTo("complete quick");
     }
 
     @Test
@@ -111,7 +111,7 @@ class TwinJobWorkerTest {
         offerJob("slow");
         assertThat(events.take()).isEqualTo("begun");
         offerJob("committing");
-        assertThat(events.take()).isEqualTo("finish committing");
+        assertThat(events.take()).isEqualTo("complete committing");
         worker.close();
         assertThat(events).containsExactly("ended", "committed");
     }
