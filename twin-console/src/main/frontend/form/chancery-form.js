@@ -34,6 +34,7 @@ class ChanceryForm extends HTMLElement {
     this.replaceChildren();
     this.form = new Form({
       container: this,
+      debounce: false, // while form-js delays a change, any redraw resets the field to its previous value
       properties: { readOnly: Boolean(readOnly) },
       additionalModules: [this.localValidation()],
     });

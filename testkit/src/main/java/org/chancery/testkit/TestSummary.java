@@ -133,7 +133,7 @@ public final class TestSummary {
         for (ClassResult result : classes) {
             for (TestResult test : result.tests()) {
                 test.failure()
-                        .ifPresent(message -> out.printf("  %s %s%n    %s%n", result.name(), test.name(), message));
+                        .ifPresent(message -> out.printf("  %s#%s%n    %s%n", result.name(), test.name(), message));
             }
         }
     }

@@ -136,7 +136,7 @@ public final class TestTierRules {
                         () -> expensiveTool(test)
                                 .or(() -> expensiveCall(test))
                                 .ifPresent(fixture -> violations.add(test + " is in the fast tier but uses " + fixture
-                                        + ". Use a cheaper fixture, or add a @Tag from Suite.")));
+                                        + ". Use a cheaper fixture, or add @Tag(Suite.…); see docs/TESTING.md.")));
     }
 
     private static Optional<String> expensiveTool(TestCase test) {

@@ -52,7 +52,7 @@ class TestSummaryTest {
         Files.writeString(reports.resolve("Broken-output.txt"), "the last log line");
 
         assertThat(printed())
-                .containsSubsequence("the last log line", "Broken fails", "expected 1", "NullPointerException")
+                .containsSubsequence("the last log line", "Broken#fails", "expected 1", "NullPointerException")
                 .contains("0 passed, 2 failed");
         assertThat(new TestSummary(reports).isSuccess()).isFalse();
     }

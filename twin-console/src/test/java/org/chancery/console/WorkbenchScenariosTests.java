@@ -95,14 +95,34 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
     }
 
     @Test
+    void typedTextSurvivesWhenTheFormIsRedrawn() {
+        Page page = console.openAs("analyst");
+        page.navigate(DraftTab.SCENARIOS.url(draft));
+        page.locator("#record").click();
+        Locator citizen = page.locator("#recorder chancery-form input[id*=c-legalRepId]");
+        assertThat(citizen).hasValue("430102198809120125");
+
+        Object value = citizen.evaluate("""
+                async (input) => {
+                  input.value = '4301';
+                  input.dispatchEvent(new Event('input', { bubbles: true }));
+                  input.closest('chancery-form').mark('{"legalRepId": ["from the server"]}');
+                  while (!document.body.textContent.includes('from the server')) await new Promise(requestAnimationFrame);
+                  return input.value;
+                }""");
+
+        assertThat(value).isEqualTo("4301");
+    }
+
+    @Test
     void scenarioIsRecordedWithTheRealForms() {
         Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);
         page.navigate(DraftTab.SCENARIOS.url(draft));
         page.locator("#record").click();
         Locator text = page.locator("#record-text");
-        page.locator("#record-until").fill("2026-11-23T09:00");
+        page.locator("#record-until").fill("2026-11-23T08:30"); // not the fixture's time, which the text starts with
         page.locator("#record-wait").click();
-        assertThat(text).containsText("it is 2026-11-23 09:00");
+        assertThat(text).containsText("it is 2026-11-23 08:30");
         assertThat(page.locator("#recorder chancery-form input").first()).hasValue("乌鲁木齐云杉软件有限公司");
         Locator citizen = page.locator("#recorder chancery-form input[id*=c-legalRepId]");
         citizen.fill("430102198809120126");
