@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Import;
  * Starts a node and its console. Components are wired here and in {@link NodeConfiguration} and
  * {@link ConsoleConfiguration}.
  */
-@SpringBootApplication(scanBasePackages = "org.chancery.console")
+@SpringBootApplication(scanBasePackages = {"org.chancery.console", "org.chancery.features"})
 @ConfigurationPropertiesScan("org.chancery")
 @Import({
     NodeConfiguration.class,

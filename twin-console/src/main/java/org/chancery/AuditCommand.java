@@ -17,7 +17,7 @@ import java.util.function.Function;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.ConformanceReport;
 import org.chancery.engine.ConformanceReport.Kind;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.OfflineAuditResult;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNode;

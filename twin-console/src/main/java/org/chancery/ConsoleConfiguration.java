@@ -1,5 +1,6 @@
 package org.chancery;
 
+import org.chancery.console.shell.ConsoleModule;
 import com.vaadin.flow.server.VaadinServiceInitListener;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -28,7 +29,7 @@ import org.chancery.console.workbench.NewServiceTemplate;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.ShardedEngine;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.processes.StarterServiceTemplate;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -62,7 +63,7 @@ class ConsoleConfiguration {
 
     @Bean
     MessageBundles texts() {
-        return new MessageBundles(List.of("org.chancery.console.messages", "org.chancery.engine.messages"));
+        return new MessageBundles(MessageBundles.installed());
     }
 
     @Bean
@@ -122,9 +123,8 @@ class ConsoleConfiguration {
             DateTimeFormats time,
             DocumentPanelFactory folders,
             CaseEvidenceController exhibits,
-            SlaPanelFactory clocks,
-            UiChangeBroadcaster live) {
-        return new TaskPanelFactory(engine, modelTexts, refusals, people, texts, time, folders, exhibits, clocks, live);
+            SlaPanelFactory clocks, UiChangeBroadcaster live, List<ConsoleModule> modules) {
+        return new TaskPanelFactory(engine, modelTexts, refusals, people, texts, time, folders, exhibits, clocks, live, modules);
     }
 
     @Bean

@@ -13,7 +13,7 @@ import org.chancery.console.observability.RoomHealthIndicator;
 import org.chancery.console.security.ActuatorSecurityConfiguration;
 import org.chancery.console.security.OperatorToken;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.LogOnlyNode;
+import org.chancery.engine.node.LogOnlyNode;
 import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.LedgerNode;

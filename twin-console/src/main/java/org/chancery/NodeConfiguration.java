@@ -1,5 +1,6 @@
 package org.chancery;
 
+import org.chancery.processes.ServiceBundleProvider;
 import com.vaadin.flow.component.html.H2;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
@@ -21,11 +22,11 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.DocumentPolicy;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineRestEndpoint;
+import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.NotificationChannel;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.ShardedEngine;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Ledger;
@@ -36,7 +37,6 @@ import org.chancery.ledger.SigningConfig;
 import org.chancery.processes.city.CityServiceBundles;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.processes.est.BusinessRegistrationChecks;
-import org.chancery.processes.evl.ServiceRatingBundle;
 import org.chancery.rules.HolidayCalendar;
 import org.chancery.rules.InvalidCalendarException;
 import org.chancery.rules.LegalClock;
@@ -158,10 +158,9 @@ class NodeConfiguration {
             Environment environment,
             Clock clock,
             HolidayCalendar calendar,
-            ObjectProvider<NotificationChannel> channels,
-            DocumentPolicy documents) {
+            ObjectProvider<NotificationChannel> channels, List<ServiceBundleProvider> features, DocumentPolicy documents) {
         boolean city = environment.getProperty("chancery.city.enabled", Boolean.class, false);
-        return config(properties, city, clock, calendar)
+        return config(properties, city, clock, calendar, features)
                 .withDocumentPolicy(documents)
                 .withChannels(channels.orderedStream().toList());
     }
@@ -191,7 +190,7 @@ class NodeConfiguration {
     }
 
     /** @param city whether the twin is enabled; city cases have no workers without it */
-    static EngineConfig config(ChanceryProperties properties, boolean city, Clock clock, HolidayCalendar calendar) {
+    static EngineConfig config(ChanceryProperties properties, boolean city, Clock clock, HolidayCalendar calendar, List<ServiceBundleProvider> features) {
         LegalClock legal = new LegalClock(calendar, properties.zone(), LegalClock.DEFAULT_CLOSING_TIME);
         if (legal.toLocalDate(clock.instant()).plusDays(CALENDAR_WARNING_DAYS).isAfter(calendar.lastDay())) {
             LOG.warn(
@@ -200,7 +199,9 @@ class NodeConfiguration {
                     calendar.lastDay());
         }
         List<ServiceBundle> services =
-                new ArrayList<>(List.of(ServiceRatingBundle.bundle(legal), BusinessRegistrationBundle.bundle(legal)));
+                new ArrayList<>();
+features.forEach(feature -> services.add(feature.bundle(legal)));
+services.add(BusinessRegistrationBundle.bundle(legal));
         if (city) {
             services.addAll(CityServiceBundles.bundles(legal));
         }

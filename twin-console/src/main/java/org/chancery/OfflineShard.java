@@ -13,7 +13,7 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.ShardedEngine;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.SideLedgerService;

@@ -20,7 +20,7 @@ class OrganisationConfiguration {
     @Bean
     OrganisationViewContext dutyScreens(
             Engine engine, ErrorMessages refusals, DisplayNameResolver people, MessageBundles texts) {
-        return new OrganisationViewContext(engine.backOffice().organisation(), refusals, people, texts);
+        return new OrganisationViewContext(engine.organisation(), refusals, people, texts);
     }
 
     /** Excludes accounts that cannot sign in, so that no tasks are assigned to them. */
@@ -32,7 +32,7 @@ class OrganisationConfiguration {
                                 .filter(account -> demo || !account.demo())
                                 .map(UserAccount::actor)
                                 .toList(),
-                        engine.backOffice().organisation()::enrol)
+                        engine.organisation()::enrol)
                 .start();
     }
 }

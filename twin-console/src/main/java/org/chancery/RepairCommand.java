@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.OfflineRepairResult;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNode;

@@ -24,6 +24,6 @@ class SlaConfiguration {
             ErrorMessages refusals,
             UiChangeBroadcaster live,
             Clock clock) {
-        return new SlaPanelFactory(engine.backOffice().sla(), texts, models, time, refusals, live, clock);
+        return new SlaPanelFactory(engine.sla(), texts, models, time, refusals, live, clock);
     }
 }

@@ -1,7 +1,7 @@
 package org.chancery;
 
 import java.util.List;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.WitnessProcess;
 
 /** {@code ./chancery witness}: runs a cosigning witness with the engine's conformance checker. */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.LedgerNode;

@@ -24,7 +24,7 @@ import org.chancery.engine.DocumentService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.ShardedEngine;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNode;
@@ -110,7 +110,7 @@ class BackupCommandIT {
                     .filter(field -> field.name().equals("citizen"))
                     .findFirst()
                     .flatMap(Field::value);
-            DocumentService documents = engine.backOffice().documents();
+            DocumentService documents = engine.documents();
             DocumentService.Document lease =
                     documents.documentSet(FOUNDER, number).documents().getFirst();
             if (citizen.isPresent()) {
@@ -129,7 +129,7 @@ class BackupCommandIT {
     }
 
     private static String attach(Engine engine, String number) {
-        return RETRY.attach(engine.backOffice().documents(), FOUNDER, number, LEASE, Set.of());
+        return RETRY.attach(engine.documents(), FOUNDER, number, LEASE, Set.of());
     }
 
     @Test

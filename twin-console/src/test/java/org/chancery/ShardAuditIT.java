@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.ShardedEngine;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;

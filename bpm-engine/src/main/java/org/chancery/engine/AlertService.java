@@ -45,11 +45,11 @@ public interface AlertService {
      *
      * @param reason may be empty
      */
-    @Command
+    @Command("alerts.acknowledge")
     void acknowledge(Actor operator, String id, String reason);
 
     /** @param person the id of a city operator @param reason may be empty */
-    @Command
+    @Command("alerts.assign")
     void assign(Actor operator, String id, String person, String reason);
 
     /**
@@ -57,14 +57,14 @@ public interface AlertService {
      *
      * @param reason must not identify a person
      */
-    @Command
+    @Command("alerts.escalate")
     void escalate(Actor operator, String id, String reason);
 
     /**
      * Silences an alert for up to a week. While silenced it neither escalates nor opens a case, even if it clears and
      * is raised again.
      */
-    @Command
+    @Command("alerts.silence")
     void silence(Actor operator, String id, Instant until, String reason);
 
     /**
@@ -75,7 +75,7 @@ public interface AlertService {
      * @return the record id; the case number is available from the alert
      * @throws EngineException.AlreadyDone if the alert has a case; for the twin, until {@link Alert#nextCase}
      */
-    @Command
+    @Command("alerts.open-case")
     String openCase(Actor operator, String id, String reason);
 
     /**
@@ -84,11 +84,11 @@ public interface AlertService {
      * @return the alert id
      * @throws EngineException.AlreadyDone if an alert with this rule and subject is active
      */
-    @Command
+    @Command("alerts.raise")
     String raise(Actor twin, Breach breach);
 
     /** Adds further devices that are in breach. Restricted to the twin. */
-    @Command
+    @Command("alerts.add-members")
     void addMembers(Actor twin, String id, List<String> members);
 
     /**
@@ -96,7 +96,7 @@ public interface AlertService {
      *
      * @param recovered true if readings show recovery, false if readings are missing
      */
-    @Command
+    @Command("alerts.clear")
     void clear(Actor twin, String id, boolean recovered);
 
     /**

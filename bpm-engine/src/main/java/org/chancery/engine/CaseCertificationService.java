@@ -23,7 +23,7 @@ public interface CaseCertificationService {
     int MAX_REASON_LENGTH = 300;
 
     /** Returns a case's certification status. Available to any user who may see the case. */
-    Certification get(Actor actor, String caseNumber);
+    Certification get(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Proposes the reason for a deviation.
@@ -35,7 +35,8 @@ public interface CaseCertificationService {
      * @throws EngineException.AlreadyDone if the deviation is already recorded
      * @throws EngineException.InvalidInput if the reason is invalid; the problem's field is {@code ground}
      */
-    void propose(Actor actor, String caseNumber, FindingRef deviation, String reason);
+    @Command("certifications.propose")
+    void propose(Actor actor, @RouteByCase String caseNumber, FindingRef deviation, String reason);
 
     /**
      * Confirms another user's proposed reason, which records the deviation.
@@ -45,10 +46,11 @@ public interface CaseCertificationService {
      * @throws EngineException.NotFound if the deviation or proposal does not exist
      * @throws EngineException.AlreadyDone if the deviation is already recorded
      */
-    void confirm(Actor actor, String caseNumber, FindingRef deviation, long proposal);
+    @Command("certifications.confirm")
+    void confirm(Actor actor, @RouteByCase String caseNumber, FindingRef deviation, long proposal);
 
     /** Returns the file of certificates that witnesses signed when the case ended; empty if there is none yet. */
-    Optional<String> certificates(Actor actor, String caseNumber);
+    Optional<String> certificates(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Describes a finding from a witness's statement. The description comes from an identical finding by a checker on

@@ -29,6 +29,7 @@ public interface CaseService {
      * @throws EngineException.AlreadyDone if the key was used for different data; the details contain the {@code case}
      * @return the case number
      */
+    @Command(value = "cases.start", onRetry = "start")
     String start(Actor actor, String service, Map<String, Object> form, String idempotencyKey);
 
     /**
@@ -38,7 +39,7 @@ public interface CaseService {
     List<Summary> list(Actor actor, String query, int offset, int limit);
 
     /** Returns a case, limited to what the user may see. */
-    View view(Actor actor, String caseNumber);
+    View view(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Returns the case as of one of its records, rebuilt from the ledger alone. Current permissions and erasures apply.
@@ -46,29 +47,29 @@ public interface CaseService {
      * @param leaf index of the record, as returned by {@link #auditTrail}
      * @throws EngineException.NotFound if the case has no record at that index
      */
-    View view(Actor actor, String caseNumber, long leaf);
+    View view(Actor actor, @RouteByCase String caseNumber, long leaf);
 
     /** Returns every transition of the case with its ledger index, oldest first. */
-    List<Step> auditTrail(Actor actor, String caseNumber);
+    List<Step> auditTrail(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Returns the receipt for one of the case's records. It discloses the committed values that the user may see,
      * including personal fields. The others are withheld, but their positions are proven.
      */
-    Receipt receipt(Actor actor, String caseNumber, long leaf);
+    Receipt receipt(Actor actor, @RouteByCase String caseNumber, long leaf);
 
     /**
      * Re-evaluates the decisions in one of the case's records, in their original order. Read-only.
      *
      * @throws EngineException.NotFound if the case has no record at that index
      */
-    List<DecisionReevaluation> reevaluateDecisions(Actor actor, String caseNumber, long leaf);
+    List<DecisionReevaluation> reevaluateDecisions(Actor actor, @RouteByCase String caseNumber, long leaf);
 
     /**
      * Exports the case for third parties: the receipts of all its records, with the form values that the user may see.
      * Personal fields and other withheld values are not disclosed, but their positions are proven.
      */
-    CaseProofPage proofPage(Actor actor, String caseNumber);
+    CaseProofPage proofPage(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Returns the receipt, without values, of the latest status record of the case that a leaf belongs to. Empty if the

@@ -44,7 +44,7 @@ public interface CityCaseService {
      * @param key the idempotency key
      * @return the record id; see {@link #findCaseNumber}
      */
-    @Command
+    @Command("city-cases.open")
     String open(Actor actor, String service, Map<String, Object> facts, String key);
 
     /** Returns the number of the case opened with this idempotency key. */

@@ -7,15 +7,27 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a state-changing method of a service in {@link BackOfficeServices} or {@link WorkbenchServices}. In a cluster
- * the leader executes it exactly once, and its changes are readable on the calling node when it returns. All other
- * methods are served from local state.
+ * Marks a state-changing method of a service. In a cluster the leader executes it exactly once. All other methods are
+ * served from local state.
  *
- * <p>The method commits at most one record. It returns nothing or that record's {@linkplain RecordId id}, which also
- * identifies what it created, because the next leader can return nothing else if the first response is lost. Its
- * arguments are serialised as JSON, and its name must be unique among the service's commands.
+ * <p>The method's first record carries the command's id, so the next leader can see whether it has run. Arguments and
+ * result travel between nodes as JSON. The implementation checks the caller's permissions.
  */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
-public @interface Command {}
+public @interface Command {
+
+/** The command's name in the cluster protocol, e.g. {@code tasks.claim}. Unique, and stable across releases. */
+String value();
+
+/**
+ * The method that supplies the result if the command was committed but its response was lost. It belongs to the same
+ * interface and has the same parameters and return type; an idempotent command names itself. Without one, the command
+ * must return nothing or the {@linkplain RecordId id} of its record.
+ */
+String onRetry() default "";
+
+/** Whether the command's changes must be readable on the calling node when it returns. */
+boolean readYourWrites() default true;
+}

@@ -67,14 +67,14 @@ public interface DeviceService {
      *
      * @param ticket a random token needed to fetch the keys; only its hash is stored
      */
-    @Command
+    @Command("devices.enrol")
     void enrol(Actor actor, String ticket, List<String> ids, String gateway);
 
     /** Returns the active keys that this user issued under the ticket, by device id. */
     Map<String, String> keys(Actor actor, String ticket);
 
     /** Revokes the devices' keys. The twin disconnects them within a second or two. */
-    @Command
+    @Command("devices.revoke")
     void revoke(Actor actor, List<String> ids);
 
     Optional<Device> find(Actor actor, String id);

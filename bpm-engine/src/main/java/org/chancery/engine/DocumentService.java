@@ -37,7 +37,7 @@ public interface DocumentService {
      *
      * @throws EngineException.NotPermitted unless the user is the assignee or their substitute
      */
-    Optional<Draft> findDraft(Actor actor, String taskId);
+    Optional<Draft> findDraft(Actor actor, @RouteById String taskId);
 
     /**
      * Replaces the user's draft without validating it or changing process variables. The draft lasts as long as the
@@ -48,11 +48,11 @@ public interface DocumentService {
      * @throws EngineException.NotPermitted if the user is not the assignee, the draft exceeds the maximum form size, or
      *     their {@link UploadQuota} is exhausted; the previous draft is retained
      */
-    @Command
-    void saveDraft(Actor actor, String taskId, Map<String, Object> values);
+    @Command("documents.save-draft")
+    void saveDraft(Actor actor, @RouteById String taskId, Map<String, Object> values);
 
     /** Returns the case's documents and comments that the user may see. */
-    DocumentSet documentSet(Actor actor, String caseNumber);
+    DocumentSet documentSet(Actor actor, @RouteByCase String caseNumber);
 
     /** Returns the policy for accepted documents. */
     DocumentPolicy policy();
@@ -67,11 +67,10 @@ public interface DocumentService {
      * @throws EngineException.NotPermitted also if the document violates the {@link #policy} or could not be scanned
      * @throws EngineException.AlreadyDone if the user has already attached an identical document
      */
-    @Command
-    String attachAbout(Actor actor, String caseNumber, String name, byte[] content, Set<String> about);
+    @Command("documents.attach")
+    String attachAbout(Actor actor, @RouteByCase String caseNumber, String name, byte[] content, Set<String> about);
 
     /** Attaches a document that is about all parties of the case. */
-    @Command
     default String attach(Actor actor, String caseNumber, String name, byte[] content) {
         return attachAbout(actor, caseNumber, name, content, Set.of());
     }
@@ -81,11 +80,11 @@ public interface DocumentService {
      *
      * @throws EngineException.NotPermitted unless it is shown in the user's {@link #documentSet}
      */
-    Content content(Actor actor, String caseNumber, String documentId);
+    Content content(Actor actor, @RouteByCase String caseNumber, String documentId);
 
     /** Withdraws the user's own document from an open case. It remains listed as withdrawn. */
-    @Command
-    void withdrawDocument(Actor actor, String caseNumber, String documentId);
+    @Command("documents.withdraw-document")
+    void withdrawDocument(Actor actor, @RouteByCase String caseNumber, String documentId);
 
     /**
      * Adds a comment, visible to members of the actor's organisation who work on the case and to mentioned users.
@@ -96,18 +95,17 @@ public interface DocumentService {
      * @throws EngineException.NotPermitted if the actor or a mentioned user does not work on the case, or
      *     {@link #MAX_COMMENTS} or the actor's {@link UploadQuota} is exceeded
      */
-    @Command
-    String commentAbout(Actor actor, String caseNumber, String text, List<Actor> mentioned, Set<String> about);
+    @Command("documents.comment")
+    String commentAbout(Actor actor, @RouteByCase String caseNumber, String text, List<Actor> mentioned, Set<String> about);
 
     /** Adds a comment without listing the parties that it is about. */
-    @Command
     default String comment(Actor actor, String caseNumber, String text, List<Actor> mentioned) {
         return commentAbout(actor, caseNumber, text, mentioned, Set.of());
     }
 
     /** Withdraws the user's own comment and its mentions. It remains listed as withdrawn. */
-    @Command
-    void withdrawComment(Actor actor, String caseNumber, String commentId);
+    @Command("documents.withdraw-comment")
+    void withdrawComment(Actor actor, @RouteByCase String caseNumber, String commentId);
 
     /**
      * Returns up to {@link #MAX_MENTIONS} mentions of the user in cases they still work on, sorted by
@@ -119,12 +117,12 @@ public interface DocumentService {
     int unreadMentions(Actor actor);
 
     /** Marks the user's mentions in a case as read. */
-    @Command
-    void markMentionsRead(Actor actor, String caseNumber);
+    @Command("documents.mark-mentions-read")
+    void markMentionsRead(Actor actor, @RouteByCase String caseNumber);
 
     /** Sets an open case's internal status for the actor's organisation. The public status is unchanged. */
-    @Command
-    void setInternalStatus(Actor actor, String caseNumber, InternalStatus status);
+    @Command("documents.set-internal-status")
+    void setInternalStatus(Actor actor, @RouteByCase String caseNumber, InternalStatus status);
 
     /** @param values JSON values by field key; null for a field that was emptied */
     record Draft(Map<String, Object> values, Instant savedAt) {}

@@ -33,7 +33,7 @@ public interface DraftService {
      * @param title a short description of the intended change
      * @return the draft id
      */
-    @Command
+    @Command("drafts.create-from-version")
     String createFromVersion(Actor actor, ModelRevisionRef.DeployedVersion base, String title);
 
     /**
@@ -42,7 +42,7 @@ public interface DraftService {
      * @param service key of the main process
      * @return the draft id
      */
-    @Command
+    @Command("drafts.create")
     String create(Actor actor, String service, String title, Map<String, String> files);
 
     /**
@@ -54,31 +54,31 @@ public interface DraftService {
      * @throws EngineException.NotPermitted if the actor is not the editor or the draft is closed
      * @throws EngineException.AlreadyDone if {@code after} is not the latest revision
      */
-    @Command
+    @Command("drafts.save")
     void save(Actor actor, ModelRevisionRef.DraftRevision after, Map<String, String> written, Set<String> removed);
 
     /** Adds a revision with the files of an earlier one. */
-    @Command
+    @Command("drafts.restore")
     void restore(Actor actor, ModelRevisionRef.DraftRevision earlier);
 
     /** Names a revision, which highlights it in the timeline. */
-    @Command
+    @Command("drafts.name-revision")
     void nameRevision(Actor actor, ModelRevisionRef.DraftRevision revision, String name);
 
     /** Makes the actor the editor. The previous editor's saved work is retained. */
-    @Command
+    @Command("drafts.take-over")
     void takeOver(Actor actor, String draft);
 
     /** Closes a draft, which remains readable. Restricted to its editor. */
-    @Command
+    @Command("drafts.discard")
     void discard(Actor actor, String draft);
 
     /** @param element id of an element, rule or field; empty for the file as a whole */
-    @Command
+    @Command("drafts.add-comment")
     String addComment(Actor actor, String draft, String file, String element, String text);
 
     /** Marks a comment as resolved. */
-    @Command
+    @Command("drafts.resolve-comment")
     void resolveComment(Actor actor, String draft, String comment);
 
     /** Lists the open drafts, then the last 100 closed ones, each most recently changed first. */

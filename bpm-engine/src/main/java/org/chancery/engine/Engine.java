@@ -10,30 +10,7 @@ import org.chancery.ledger.Ledger;
  *
  * <p>All methods are thread-safe. See {@link EngineException} for errors.
  */
-public interface Engine extends AutoCloseable {
-
-    ModelService models();
-
-    CaseService cases();
-
-    UserTaskService tasks();
-
-    BackOfficeServices backOffice();
-
-    WorkbenchServices workbench();
-
-    CityServices city();
-
-    /** Returns the service for the conformance findings and certification of cases. */
-    CaseCertificationService certifications();
-
-    ErasureService erasures();
-
-    /** Returns the service for cluster membership. */
-    ClusterNodeService nodes();
-
-    /** Returns the service for adding side ledgers. */
-    SideLedgerAdminService ledgers();
+public interface Engine extends EngineServices, AutoCloseable {
 
     /** Rebuilds the state from the ledger and compares it with the live database row by row (I3). */
     AuditReport audit(Actor actor);

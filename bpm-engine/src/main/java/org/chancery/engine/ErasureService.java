@@ -23,7 +23,7 @@ public interface ErasureService {
      * Returns the subjects of the case's personal fields, plus the applicant if the case has documents, in no
      * particular order. Restricted to data officers.
      */
-    List<DataSubject> dataSubjects(Actor actor, String caseNumber);
+    List<DataSubject> dataSubjects(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Returns the holds that currently prevent erasing this person. An applicant's key is shared by all their cases, so
@@ -47,9 +47,11 @@ public interface ErasureService {
      * @throws EngineException.NotPermitted {@code erasure.held} if a hold applies and is not overridden; the details
      *     list the {@code cases}
      */
+    @Command("erasures.request")
     String request(Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds);
 
     /** Withdraws a request (as its requester) or declines it (as a data officer who is not the applicant). */
+    @Command("erasures.decline")
     void decline(Actor actor, String erasureId);
 
     /**
@@ -61,6 +63,7 @@ public interface ErasureService {
      * @throws EngineException.NotPermitted {@code erasure.held} if a hold applies that the request did not override,
      *     including a case submitted after the request
      */
+    @Command(value = "erasures.confirm", onRetry = "get")
     Erasure confirm(Actor actor, String erasureId);
 
     /**
@@ -68,6 +71,12 @@ public interface ErasureService {
      * their own.
      */
     List<Erasure> list(Actor actor);
+
+/** @throws EngineException.NotFound unless the erasure is in the user's {@link #list} */
+default Erasure get(Actor actor, String erasureId) {
+return list(actor).stream().filter(erasure -> erasure.id().equals(erasureId)).findFirst().orElseThrow(() -> new EngineException.NotFound("erasure", erasureId));
+}
+
 
     /**
      * Returns the erasure certificate: the receipt for the case's latest record that the keys are erased. The record

@@ -64,7 +64,7 @@ public interface HouseholdService extends HouseholdKeyProvider {
      * @param ending the tenancy that ends; prevents two users from recording the same move twice
      * @throws EngineException.AlreadyDone if that tenancy has already ended
      */
-    @Command
+    @Command("households.move-in")
     void moveIn(Actor actor, String device, int ending);
 
     /**
@@ -74,11 +74,11 @@ public interface HouseholdService extends HouseholdKeyProvider {
      *     period
      * @return the erasure id
      */
-    @Command
+    @Command("households.request-erasure")
     String requestErasure(Actor actor, String device, int tenancy, LegalBasis legalBasis);
 
     /** Withdraws or declines a request. Restricted to data officers. */
-    @Command
+    @Command("households.decline-erasure")
     void declineErasure(Actor actor, String erasureId);
 
     /**
@@ -86,7 +86,7 @@ public interface HouseholdService extends HouseholdKeyProvider {
      * erasure then runs as in {@link ErasureService#confirm}, and the leader finishes any remaining steps
      * automatically.
      */
-    @Command
+    @Command("households.confirm-erasure")
     void confirmErasure(Actor actor, String erasureId);
 
     /** Finds an erasure. Restricted to data officers. */

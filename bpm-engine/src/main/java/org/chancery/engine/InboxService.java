@@ -61,7 +61,7 @@ public interface InboxService {
     }
 
     /** Returns whether a task is open, available to the user and not excluded by separation of duties. */
-    boolean canClaim(Actor actor, String taskId);
+    boolean canClaim(Actor actor, @RouteById String taskId);
 
     /**
      * Changes a task's assignee using {@link UserTaskService#claim}, {@link UserTaskService#release},
@@ -70,7 +70,7 @@ public interface InboxService {
      *
      * @throws EngineException.AlreadyDone if the current assignee is not the one that the move expects
      */
-    @Command
+    @Command("inboxes.move")
     void move(Actor actor, Move move);
 
     /**
@@ -90,17 +90,17 @@ public interface InboxService {
      * @throws EngineException.InvalidInput if it contains search text, which could be personal data that an erasure
      *     would miss
      */
-    @Command
+    @Command("inboxes.save-filter")
     void saveFilter(Actor actor, String name, String group, Filter filter, Sort sort);
 
     /** Deletes the user's own saved filter or, for a supervisor, one shared with their department. */
-    @Command
+    @Command("inboxes.delete-filter")
     void deleteFilter(Actor actor, String savedId);
 
     /** Returns whether the user wants the {@linkplain #claimNext next task} opened after completing one. */
     boolean isAutoAdvance(Actor actor);
 
-    @Command
+    @Command("inboxes.set-auto-advance")
     void setAutoAdvance(Actor actor, boolean enabled);
 
     /** Selects tasks by assignee. */

@@ -89,7 +89,7 @@ public interface LoginService {
             String id, String person, String name, String credential, Instant added, Optional<PasskeyUse> lastUse) {}
 
     /** Records a node's report as one {@code logins} transition that identifies no user. */
-    @Command
+    @Command("logins.record")
     void record(Report report);
 
     /**
@@ -109,11 +109,11 @@ public interface LoginService {
     Optional<String> findFederatedAccount(String person);
 
     /** Adds a passkey for the actor. */
-    @Command
+    @Command("logins.add-passkey")
     void addPasskey(Actor actor, String id, String name, String credential);
 
     /** @throws EngineException.NotFound unless the passkey belongs to the actor */
-    @Command
+    @Command("logins.remove-passkey")
     void removePasskey(Actor actor, String id);
 
     /** Returns the actor's passkeys, oldest first. */

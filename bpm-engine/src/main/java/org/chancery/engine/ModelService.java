@@ -1,5 +1,9 @@
 package org.chancery.engine;
 
+import java.util.HashSet;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +27,20 @@ public interface ModelService {
      * @throws EngineException.NotPermitted unless the actor is an analyst or administrator and the node allows
      *     {@linkplain EngineConfig#directDeployment direct deployments}; see {@link ReleaseService}
      */
+    @Command(value = "models.deploy", onRetry = "findDeployed")
     List<Version> deploy(Actor actor, String name, Map<String, byte[]> resources);
 
+/** Returns the newest version of each process that this user deployed from one of these files. */
+default List<Version> findDeployed(Actor actor, String name, Map<String, byte[]> resources) {
+Predicate<byte[]> isGiven = file -> resources.values().stream().anyMatch(given -> Arrays.equals(given, file));
+Set<String> keys = new HashSet<>();
+return versions().stream().filter(version -> version.deployedBy().equals(actor.personId()))
+.filter(version -> findByHash(version.sha256()).filter(isGiven).isPresent()).filter(newest -> keys.add(newest.key())).toList();
+}
+
+
     /** Returns the BPMN 2.0 XML of a process definition. */
-    String diagram(String definitionId);
+    String diagram(@RouteById String definitionId);
 
     /** Returns the model file of any type with this SHA-256 (base64url, as in records). */
     Optional<byte[]> findByHash(String sha256);
@@ -40,7 +54,7 @@ public interface ModelService {
     Optional<byte[]> findPublicByHash(String sha256);
 
     /** Returns the form-js schema for a key, as deployed with that definition. */
-    String form(String definitionId, String formKey);
+    String form(@RouteById String definitionId, String formKey);
 
     /**
      * Returns the UI texts deployed with a process.
@@ -49,9 +63,7 @@ public interface ModelService {
      * @return text by key, such as {@code element.<id>}, {@code field.<key>} or {@code option.<key>.<value>}; empty if
      *     none were deployed
      */
-    default Map<String, String> texts(String definitionId, String languageTag) {
-        return Map.of();
-    }
+    Map<String, String> texts(@RouteById String definitionId, String languageTag);
 
     /**
      * A service as an applicant sees it.

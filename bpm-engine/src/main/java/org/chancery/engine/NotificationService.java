@@ -45,7 +45,7 @@ public interface NotificationService {
      * @param ids {@linkplain CaseNotification#id notification ids}; those already read or belonging to other users are
      *     ignored
      */
-    @Command
+    @Command("notifications.mark-read")
     void markRead(Actor actor, Set<String> ids);
 
     /** Returns the names of this node's channels. */
@@ -67,7 +67,7 @@ public interface NotificationService {
      * @throws EngineException.NotPermitted if the user has no case (erasure is only possible through a case), has
      *     already requested {@link #MAX_CODES_PER_DAY} codes, or the channel immediately rejects the code
      */
-    @Command
+    @Command("notifications.request-verification")
     void requestVerification(Actor actor, Contact contact);
 
     /**
@@ -77,7 +77,7 @@ public interface NotificationService {
      * @throws EngineException.InvalidInput if the code is wrong or no longer valid; it expires after
      *     {@link #CODE_VALIDITY} or five wrong attempts
      */
-    @Command
+    @Command("notifications.confirm-contact")
     void confirmContact(Actor actor, String channel, String code);
 
     /**
@@ -85,11 +85,11 @@ public interface NotificationService {
      *
      * @throws EngineException.NotPermitted from the sharded engine, unless the address is among the {@link #contacts}
      */
-    @Command
+    @Command("notifications.replicate-contact")
     void replicateContact(Actor actor, Contact contact);
 
     /** Stops sending to the user through a channel and invalidates its verification code. */
-    @Command
+    @Command("notifications.unsubscribe")
     void unsubscribe(Actor actor, String channel);
 
     /** The event that caused a notification. */

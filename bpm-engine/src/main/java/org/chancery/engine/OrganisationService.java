@@ -23,62 +23,62 @@ public interface OrganisationService {
      *
      * @param toPersonId an {@linkplain #enrol enrolled} user who could claim the task
      */
-    @Command
-    void assign(Actor actor, String taskId, String toPersonId);
+    @Command("organisation.assign")
+    void assign(Actor actor, @RouteById String taskId, String toPersonId);
 
     /** Permanently transfers the actor's task to a user to whom it could be {@linkplain #assign assigned}. */
-    @Command
-    void delegate(Actor actor, String taskId, String toPersonId);
+    @Command("organisation.delegate")
+    void delegate(Actor actor, @RouteById String taskId, String toPersonId);
 
     /** Returns the ids of the users to whom the actor can transfer the task; empty if they may not transfer it. */
-    List<String> eligibleAssignees(Actor actor, String taskId);
+    List<String> eligibleAssignees(Actor actor, @RouteById String taskId);
 
     /** Returns the actor's permissions on a task that they can open or assign. */
-    TaskPermissions taskPermissions(Actor actor, String taskId);
+    TaskPermissions taskPermissions(Actor actor, @RouteById String taskId);
 
     /**
      * Records account data so that the engine can authorise these users while they are not signed in. Like creating an
      * {@link Actor}, this is reserved for the account store. Nothing is recorded if nothing has changed. Users who have
      * never been in a group are not listed.
      */
-    @Command
+    @Command("organisation.enrol")
     void enrol(List<Actor> people);
 
     /** Returns the whole chart for administrators and auditors, and the user's own organisation for others. */
     OrgChart chart(Actor actor);
 
     /** Adds a department or replaces the one with the same code. Only administrators may change the chart. */
-    @Command
+    @Command("organisation.save-department")
     void saveDepartment(Actor administrator, Department department);
 
     /** Adds a position or replaces the one with the same code. */
-    @Command
+    @Command("organisation.save-position")
     void savePosition(Actor administrator, Position position);
 
     /** Removes a department, which must have no positions. */
-    @Command
+    @Command("organisation.remove-department")
     void removeDepartment(Actor administrator, String code);
 
     /** Removes a position, which must be vacant. */
-    @Command
+    @Command("organisation.remove-position")
     void removePosition(Actor administrator, String code);
 
     /**
      * @param position the position code; empty for none
      * @param onDuty false for a user who takes no tasks, e.g. one who has left
      */
-    @Command
+    @Command("organisation.assign-position")
     void assignPosition(Actor administrator, String personId, String position, boolean onDuty);
 
     /**
      * Lets a colleague in the same organisation see and do an absent user's work. Restricted to the absent user, their
      * supervisor and administrators. A user cannot be absent and a deputy at the same time.
      */
-    @Command
+    @Command("organisation.create-substitution")
     void createSubstitution(Actor actor, SubstitutionTerms terms);
 
     /** Ends a substitution now. Restricted to its deputy and users who could have created it. */
-    @Command
+    @Command("organisation.end-substitution")
     void endSubstitution(Actor actor, String id);
 
     /** Returns the substitutions that the user could end, including those of the last 30 days, latest first. */

@@ -34,7 +34,7 @@ public interface ProcessAdminService {
     List<Incident> incidents(Actor actor, String cause, int limit);
 
     /** Returns a failed job's stack trace without exception messages; empty for an external task. */
-    Optional<String> stackTrace(Actor actor, String incident);
+    Optional<String> stackTrace(Actor actor, @RouteById String incident);
 
     /**
      * Saves a note on a cause for other operators, replacing the previous one. It is encrypted, and becomes unreadable
@@ -43,7 +43,7 @@ public interface ProcessAdminService {
      * @throws EngineException.InvalidInput if the text may identify a person; see
      *     {@link CaseCertificationService#propose}
      */
-    @Command
+    @Command("admin.save-note")
     void saveNote(Actor actor, String cause, String text);
 
     /**
@@ -51,11 +51,11 @@ public interface ProcessAdminService {
      *
      * @throws EngineException.AlreadyDone if the incident is already resolved
      */
-    @Command
-    void retry(Actor actor, String incident, Reason reason);
+    @Command("admin.retry")
+    void retry(Actor actor, @RouteById String incident, Reason reason);
 
     /** Returns the parts of a case's state that an operator can change. */
-    ExecutionState executionState(Actor actor, String caseNumber);
+    ExecutionState executionState(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Corrects a variable in the case's root process. The record commits to the old and new values.
@@ -64,8 +64,8 @@ public interface ProcessAdminService {
      * @throws EngineException.AlreadyDone if the value has changed since
      * @throws EngineException.NotPermitted if the variable has a {@link Lock}
      */
-    @Command
-    void editVariable(Actor actor, String caseNumber, String name, String before, String after, Reason reason);
+    @Command("admin.edit-variable")
+    void editVariable(Actor actor, @RouteByCase String caseNumber, String name, String before, String after, Reason reason);
 
     /**
      * Cancels, adds or moves tokens. Witnesses report this as a deviation, which two people must record.
@@ -74,26 +74,26 @@ public interface ProcessAdminService {
      * @throws EngineException.NotPermitted if it would skip a task, decision or deadline, carry out a decision again,
      *     or end the case
      */
-    @Command
-    void modify(Actor actor, String caseNumber, Modification modification, Reason reason);
+    @Command("admin.modify")
+    void modify(Actor actor, @RouteByCase String caseNumber, Modification modification, Reason reason);
 
     /**
      * Restarts a running, undecided case with its entered data; otherwise like {@link #modify}.
      *
      * @param expectedTokens the expected {@link ExecutionState#tokens}
      */
-    @Command
-    void restart(Actor actor, String caseNumber, List<String> expectedTokens, Reason reason);
+    @Command("admin.restart")
+    void restart(Actor actor, @RouteByCase String caseNumber, List<String> expectedTokens, Reason reason);
 
     /** Suspends or resumes a case and its called processes. Its legal clock keeps running. */
-    @Command
-    void setCaseSuspended(Actor actor, String caseNumber, boolean suspended, Reason reason);
+    @Command("admin.set-case-suspended")
+    void setCaseSuspended(Actor actor, @RouteByCase String caseNumber, boolean suspended, Reason reason);
 
     /** Returns each service with its versions, sorted by key. */
     List<Service> services(Actor actor);
 
     /** Suspends or resumes new applications for a service, in all versions and shards. */
-    @Command
+    @Command("admin.set-service-suspended")
     void setServiceSuspended(Actor actor, String service, boolean suspended, Reason reason);
 
     /** Previews how a {@linkplain Request#migration migration} would map the elements with active cases. */
@@ -112,7 +112,7 @@ public interface ProcessAdminService {
      *
      * @param batch a random UUID that serves as the idempotency key
      */
-    @Command
+    @Command("admin.submit-batch")
     void submitBatch(Actor actor, String batch, DryRun dryRun, Reason reason);
 
     /** Returns the latest 100 batches, newest first. */
@@ -125,7 +125,7 @@ public interface ProcessAdminService {
     List<Failure> failures(Actor actor, String batch);
 
     /** @throws EngineException.AlreadyDone if the batch's state does not allow the operation */
-    @Command
+    @Command("admin.control-batch")
     void controlBatch(Actor actor, String batch, BatchControl control, Reason reason);
 
     /** The source of an incident. */

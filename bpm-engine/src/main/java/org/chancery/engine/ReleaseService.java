@@ -32,7 +32,7 @@ public interface ReleaseService {
      *     does not cover cases that must be migrated immediately
      * @throws EngineException.InvalidInput for the field {@code ground}, {@code effective} or {@code cutOver}
      */
-    @Command
+    @Command("releases.propose")
     String propose(Actor actor, Terms terms, Evidence evidence);
 
     /**
@@ -40,7 +40,7 @@ public interface ReleaseService {
      *
      * @throws EngineException.NotPermitted with the code from {@link #approvalBlocker}
      */
-    @Command
+    @Command("releases.approve")
     void approve(Actor actor, String releaseId);
 
     /**
@@ -48,11 +48,11 @@ public interface ReleaseService {
      *
      * @param reason public, like the proposal's reason
      */
-    @Command
+    @Command("releases.send-back")
     void sendBack(Actor actor, String releaseId, String reason);
 
     /** Withdraws a proposal before approval. Restricted to its proposer and the draft's editor. */
-    @Command
+    @Command("releases.withdraw")
     void withdraw(Actor actor, String releaseId);
 
     /**
@@ -61,7 +61,7 @@ public interface ReleaseService {
      *
      * @param reason public, like the proposal's reason
      */
-    @Command
+    @Command("releases.revoke")
     void revoke(Actor actor, String releaseId, String reason);
 
     /** Returns the problems that currently prevent proposing the revision that the evidence covers. */
@@ -101,7 +101,7 @@ public interface ReleaseService {
      * an hour in total. This service, {@link DraftService#create}, {@link ModelService#deploy} and the REST API record
      * their own denials.
      */
-    @Command
+    @Command("releases.record-denied-attempt")
     void recordDeniedAttempt(Actor actor, EntryPoint entryPoint);
 
     /** Returns the latest 100 denied attempts. Restricted to auditors and administrators. */

@@ -17,5 +17,6 @@ public interface SideLedgerAdminService {
      *     recorded
      * @throws EngineException.NoQuorum if no majority of nodes could start it now
      */
+    @Command("ledgers.add")
     void add(Actor actor, String name);
 }

@@ -21,14 +21,14 @@ public interface SlaService {
      *
      * @throws EngineException.NotFound if the case is not visible to the user
      */
-    Optional<SlaStatus> status(Actor actor, String caseNumber);
+    Optional<SlaStatus> status(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Returns what the case is waiting for; empty once it has ended.
      *
      * @throws EngineException.NotFound if the case is not visible to the user
      */
-    Optional<WaitState> waitState(Actor actor, String caseNumber);
+    Optional<WaitState> waitState(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Pauses the clock until it is resumed or the maximum time for the reason elapses. Restricted to clerks and
@@ -38,16 +38,16 @@ public interface SlaService {
      *     the statutory limit has expired
      * @throws EngineException.AlreadyDone if the clock is already paused
      */
-    @Command
-    void pause(Actor actor, String caseNumber, SlaPolicy.PauseReason reason);
+    @Command("sla.pause")
+    void pause(Actor actor, @RouteByCase String caseNumber, SlaPolicy.PauseReason reason);
 
     /**
      * Resumes the clock. Requires the same permission as pausing.
      *
      * @throws EngineException.AlreadyDone if the clock is running
      */
-    @Command
-    void resume(Actor actor, String caseNumber);
+    @Command("sla.resume")
+    void resume(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Extends an unexpired statutory limit by the days that the service allows. Restricted to supervisors of the
@@ -55,8 +55,8 @@ public interface SlaService {
      *
      * @throws EngineException.AlreadyDone if it was already extended
      */
-    @Command
-    void extend(Actor actor, String caseNumber);
+    @Command("sla.extend")
+    void extend(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Lists cases in the supervisor's jurisdictions in which their departments have or had a task, in the watchlist's

@@ -20,15 +20,17 @@ public interface UserTaskService {
     List<Task> inbox(Actor actor);
 
     /** Returns the user's inbox tasks for one case. */
-    List<Task> inbox(Actor actor, String caseNumber);
+    List<Task> inbox(Actor actor, @RouteByCase String caseNumber);
 
     /** Returns a task with its form and the form's values. */
-    Detail open(Actor actor, String taskId);
+    Detail open(Actor actor, @RouteById String taskId);
 
     /** @throws EngineException.AlreadyDone if the task is assigned to another user */
-    void claim(Actor actor, String taskId);
+    @Command("tasks.claim")
+    void claim(Actor actor, @RouteById String taskId);
 
-    void release(Actor actor, String taskId);
+    @Command("tasks.release")
+    void release(Actor actor, @RouteById String taskId);
 
     /**
      * Completes a task with the form's values.
@@ -40,7 +42,8 @@ public interface UserTaskService {
      * @throws EngineException.InvalidInput if the values are invalid for the form or concern an erased person in this
      *     case
      */
-    void complete(Actor actor, String taskId, Map<String, Object> values);
+    @Command("tasks.complete")
+    void complete(Actor actor, @RouteById String taskId, Map<String, Object> values);
 
     /**
      * @param name the name in the diagram; {@link ModelService#texts} may have a translation

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 
 /**
  * The services that analysts use to change a service's rules. All operate on {@link ModelFiles} from a draft or a
- * deployed version. As in {@link BackOfficeServices}, {@linkplain Command commands} are forwarded to the leader.
+ * deployed version.
  */
 public record WorkbenchServices(
         DraftService drafts,
@@ -16,17 +16,7 @@ public record WorkbenchServices(
         ReleaseService releases,
         ProcessMiningService processMining) {
 
-    /** Returns a copy with each service wrapped by the decorator. */
-    public WorkbenchServices decorate(BackOfficeServices.Decorator decorator) {
-        return new WorkbenchServices(
-                decorator.wrap(DraftService.class, drafts),
-                decorator.wrap(ModelCheckService.class, checks),
-                decorator.wrap(ModelDiffService.class, diffs),
-                decorator.wrap(ScenarioService.class, scenarios),
-                decorator.wrap(BacktestService.class, backtests),
-                decorator.wrap(ReleaseService.class, releases),
-                decorator.wrap(ProcessMiningService.class, processMining));
-    }
+public static WorkbenchServices of(EngineServices engine) { return new WorkbenchServices(engine.service(DraftService.class), engine.service(ModelCheckService.class), engine.service(ModelDiffService.class), engine.service(ScenarioService.class), engine.service(BacktestService.class), engine.service(ReleaseService.class), engine.service(ProcessMiningService.class)); }
 
     /**
      * Collects the evidence for a {@linkplain ReleaseService#propose proposal}. Validates the revision, compares it

@@ -45,7 +45,7 @@ abstract class AbstractCaseDocumentChecks {
         this.fixture = fixture;
         node = fixture.node;
         engine = fixture.engine();
-        documentService = engine.backOffice().documents();
+        documentService = engine.documents();
     }
 
     @BeforeEach

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
@@ -27,7 +28,7 @@ abstract class AbstractInboxChecks {
     }
 
     InboxService inboxes() {
-        return engine().backOffice().inboxes();
+        return engine().inboxes();
     }
 
     String submit(String district, String company, Map<String, Object> more) {

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.ShardedEngine;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -71,9 +72,9 @@ class AlertServiceTest {
                         .withTimers(TestTimers.FAST),
                 node.ledger,
                 node.keys);
-        engine.backOffice().organisation().enrol(List.of(WANG, ZHAO, AMR_LI));
-        alerts = engine.city().alerts();
-        cityCases = engine.city().cityCases();
+        engine.organisation().enrol(List.of(WANG, ZHAO, AMR_LI));
+        alerts = engine.service(AlertService.class);
+        cityCases = engine.service(CityCaseService.class);
     }
 
     @AfterAll

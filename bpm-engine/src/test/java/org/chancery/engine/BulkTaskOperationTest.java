@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.InboxPermitFixture.CHIEF;
@@ -56,8 +57,8 @@ class BulkTaskOperationTest {
     static void start(@TempDir Path directory) {
         node = new LicenceNodeFixture(directory);
         engine = node.start(node.keys, InboxPermitFixture.bundle());
-        inboxes = engine.backOffice().inboxes();
-        engine.backOffice().organisation().enrol(List.of(AMR_LI, AMR_WANG, CHIEF, TAX_ZHAO));
+        inboxes = engine.inboxes();
+        engine.organisation().enrol(List.of(AMR_LI, AMR_WANG, CHIEF, TAX_ZHAO));
     }
 
     @AfterAll
@@ -250,7 +251,7 @@ class BulkTaskOperationTest {
     void readOnlyNodePredictsRejections(@TempDir Path directory) {
         LicenceNodeFixture own = new LicenceNodeFixture(directory);
         try (Engine alone = own.start(own.keys, InboxPermitFixture.bundle())) {
-            alone.backOffice().organisation().enrol(List.of(AMR_WANG));
+            alone.organisation().enrol(List.of(AMR_WANG));
             InboxPermitFixture.submit(alone, "28", "another's", Map.of());
             InboxPermitFixture.submit(alone, AMR_WANG_AS_APPLICANT, "28", "his own", Map.of());
             own.ledger.quorum(false);
@@ -259,7 +260,7 @@ class BulkTaskOperationTest {
 
             BulkTaskOperation.Request request =
                     new BulkTaskOperation.Request(Action.REASSIGN, "p-wang", ALL, true, Set.of());
-            BulkTaskOperation bulk = BulkTaskOperation.dryRun(alone.backOffice().inboxes(), CHIEF, request);
+            BulkTaskOperation bulk = BulkTaskOperation.dryRun(alone.inboxes(), CHIEF, request);
             assertThat(bulk.remaining()).isOne();
             assertThat(rejectionCodes(bulk)).containsExactly("task.colleague-unfit");
         }
@@ -274,7 +275,7 @@ class BulkTaskOperationTest {
         assertThat(bulk.done()).isEqualTo(4);
         assertThat(assignees("24")).containsOnly("p-wang");
 
-        engine.backOffice().organisation().delegate(AMR_WANG, tasks.get(2), "p-li");
+        engine.organisation().delegate(AMR_WANG, tasks.get(2), "p-li");
         engine.tasks().complete(AMR_WANG, tasks.get(3), Map.of());
         BulkTaskOperation undone = run(bulk.undo());
         assertThat(rejectionCodes(undone)).containsExactly("task.held", "task.done");

@@ -112,7 +112,7 @@ class CityCaseServiceTest {
     void start(@TempDir Path directory) {
         node = new LicenceNodeFixture(directory);
         engine = node.start(node.keys, new ServiceBundle("look", files(BPMN), Map.of()));
-        cityCases = engine.city().cityCases();
+        cityCases = engine.service(CityCaseService.class);
     }
 
     private static Map<String, byte[]> files(String bpmn) {
@@ -189,8 +189,7 @@ class CityCaseServiceTest {
         engine.erasures().confirm(OTHER_OFFICER, request);
 
         assertThat(Stream.of(erased, kept))
-                .flatMap(number -> engine.backOffice()
-                        .documents()
+                .flatMap(number -> engine.documents()
                         .documentSet(OPERATOR, number)
                         .internal()
                         .orElseThrow()
@@ -243,7 +242,7 @@ class CityCaseServiceTest {
         cityCases
                 .fetchAndLock(Set.of(CityCaseService.READ_TOPIC), LOCK, 9)
                 .forEach(job -> cityCases.complete(job, Map.of()));
-        engine.backOffice().documents().comment(OPERATOR, number, "The tenant was not at home", List.of());
+        engine.documents().comment(OPERATOR, number, "The tenant was not at home", List.of());
         String task = engine.tasks().inbox(OPERATOR, number).getFirst().id();
         engine.tasks().claim(OPERATOR, task);
         engine.tasks().complete(OPERATOR, task, Map.of());
@@ -278,9 +277,8 @@ class CityCaseServiceTest {
         String applied = BPMN.replace(
                 "<startEvent id=\"opened\"",
                 "<startEvent id=\"opened\" camunda:formRef=\"note\" camunda:formRefBinding=\"deployment\"");
-        String followUp = BPMN.replace("id=\"look\"", "id=\"" + RatingService.FOLLOW_UP + "\"");
         String asking = BPMN.replace("camunda:candidateGroups=\"city\"", "camunda:assignee=\"${applicant}\"");
-        for (String bpmn : List.of(applied, followUp, asking)) {
+        for (String bpmn : List.of(applied, asking)) {
             assertThatThrownBy(() -> engine.models().deploy(ANALYST, "look", files(bpmn)))
                     .isInstanceOfSatisfying(
                             EngineException.ModelRefused.class,

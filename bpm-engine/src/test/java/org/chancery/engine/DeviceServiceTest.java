@@ -111,7 +111,7 @@ class DeviceServiceTest {
     }
 
     private static DeviceService devices() {
-        return engine.city().devices();
+        return engine.service(DeviceService.class);
     }
 
     private static Optional<String> keyOf(String id) {

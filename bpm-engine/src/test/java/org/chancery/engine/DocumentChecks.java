@@ -41,7 +41,7 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
 
         fixture.restartWithoutDatabase();
 
-        DocumentService rebuilt = fixture.engine().backOffice().documents();
+        DocumentService rebuilt = fixture.engine().documents();
         Content content = rebuilt.content(AMR_LI, number, id);
         assertThat(content.bytes()).isEqualTo(large);
         assertThat(content.name()).isEqualTo("lease.exe.pdf");

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
@@ -40,7 +41,7 @@ class DocumentClusterIT extends ThreeNodeFixture {
     @Test
     void largestDocumentADraftAndAMentionOutliveTheLeader() throws InterruptedException {
         Engine standby = standbys().getFirst();
-        DocumentService documents = standby.backOffice().documents();
+        DocumentService documents = standby.documents();
         String number = RETRY.call(() -> LicenceNodeFixture.submit(standby, "a"));
         String task = LicenceNodeFixture.task(standby, number);
         byte[] largest = DocumentFixture.pdf("lease", DocumentPolicy.MAX_BYTES);
@@ -62,7 +63,7 @@ class DocumentClusterIT extends ThreeNodeFixture {
         catchUp();
 
         for (Node node : nodes.values()) {
-            DocumentService there = node.engine().backOffice().documents();
+            DocumentService there = node.engine().documents();
             assertThat(there.content(AMR_LI, number, id).bytes()).isEqualTo(largest);
             assertThat(there.findDraft(AMR_LI, task).orElseThrow().values()).isEqualTo(draft);
             assertThat(there.unreadMentions(AMR_WANG)).isOne();

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -24,7 +25,7 @@ import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.ledger.ConformanceChecker;
 
 /** A gated node with low document limits and a virus scanner. */
-final class DocumentFixture implements AutoCloseable {
+public final class DocumentFixture implements AutoCloseable {
 
     static final int MAX_DOCUMENT_BYTES = 1_200_000;
     static final UploadQuota QUOTA =
@@ -68,7 +69,7 @@ final class DocumentFixture implements AutoCloseable {
         return text.contains("worm") ? Optional.of("Test.Worm") : Optional.empty();
     }
 
-    Engine engine() {
+    public Engine engine() {
         return engine;
     }
 
@@ -102,7 +103,7 @@ final class DocumentFixture implements AutoCloseable {
     }
 
     /** Returns incompressible content with a PDF header. */
-    static byte[] pdf(String text, int size) {
+    public static byte[] pdf(String text, int size) {
         byte[] content = new byte[size];
         new Random(size).nextBytes(content);
         ByteBuffer.wrap(content).put(("%PDF-1.7 " + text).getBytes(StandardCharsets.UTF_8));

@@ -44,7 +44,7 @@ class DraftServiceTest {
     void setUp() {
         node = new LicenceNodeFixture(directory);
         engine = node.start();
-        drafts = engine.workbench().drafts();
+        drafts = engine.service(DraftService.class);
         id = drafts.createFromVersion(ANALYST, ACTIVE, " Abolish the fee ");
     }
 
@@ -67,7 +67,7 @@ class DraftServiceTest {
         engine.close();
         node.loseDatabase();
         engine = node.start();
-        drafts = engine.workbench().drafts();
+        drafts = engine.service(DraftService.class);
 
         assertThat(drafts.get(AUDITOR, id).title()).isEqualTo("Abolish the fee");
         assertThat(drafts.revisions(AUDITOR, id))
@@ -170,8 +170,7 @@ class DraftServiceTest {
         id = drafts.create(ANALYST, "licence", "t", withScenario);
         drafts.save(ANALYST, revision(1), Map.of(), Set.of("fee.scenario"));
 
-        assertThat(engine.workbench()
-                        .diffs()
+        assertThat(engine.service(ModelDiffService.class)
                         .compare(AUDITOR, drafts.baseFiles(AUDITOR, id), drafts.files(AUDITOR, revision(2))))
                 .extracting(ModelDiffService.Change::file)
                 .containsExactly("fee.scenario");

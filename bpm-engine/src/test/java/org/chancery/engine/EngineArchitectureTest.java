@@ -7,7 +7,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -22,21 +21,9 @@ import java.util.Date;
 @AnalyzeClasses(packages = "org.chancery.engine", importOptions = ImportOption.DoNotIncludeTests.class)
 class EngineArchitectureTest {
 
-    /** The classes that assemble the node and its REST endpoint: the only API types that may use internals. */
-    private static final DescribedPredicate<JavaClass> ASSEMBLY = simpleName("EngineNode")
-            .or(simpleName("ShardedEngine"))
-            .or(simpleName("LogOnlyNode"))
-            .or(simpleName("EngineRestEndpoint"))
-            .or(new DescribedPredicate<>("nested in EngineNode") {
-                @Override
-                public boolean test(JavaClass type) {
-                    return type.getName().startsWith("org.chancery.engine.EngineNode$");
-                }
-            });
-
     @ArchTest
     static final ArchRule apiDoesNotDependOnInternals = noClasses()
-            .that(resideInAPackage("org.chancery.engine").and(DescribedPredicate.not(ASSEMBLY)))
+            .that(resideInAPackage("org.chancery.engine"))
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.operaton..", "jakarta..", "com.zaxxer..", "org.chancery.engine.*..");
@@ -62,7 +49,7 @@ class EngineArchitectureTest {
     static final ArchRule httpStaysInRestPackage = classes()
             .that()
             .resideInAPackage("org.chancery.engine..")
-            .and(DescribedPredicate.not(ASSEMBLY))
+            .and(DescribedPredicate.not(simpleName("EngineRestEndpoint")))
             .and()
             .resideOutsideOfPackage("org.chancery.engine.rest..")
             .should()

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.EngineNode;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;

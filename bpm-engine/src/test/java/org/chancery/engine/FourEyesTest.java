@@ -176,7 +176,7 @@ class FourEyesTest {
     }
 
     private static InboxService inboxes() {
-        return fixture.node.backOffice().inboxes();
+        return fixture.node.inboxes();
     }
 
     @Test

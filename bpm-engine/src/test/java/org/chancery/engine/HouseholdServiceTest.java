@@ -283,12 +283,12 @@ class HouseholdServiceTest {
     }
 
     private static HouseholdService households() {
-        return engine.city().households();
+        return engine.service(HouseholdService.class);
     }
 
     private static String enrolMeter() {
         String id = "urn:ngsi-ld:Meter:" + ++meters;
-        engine.city().devices().issueKeys(ADMIN, List.of(id), "");
+        engine.service(DeviceService.class).issueKeys(ADMIN, List.of(id), "");
         return id;
     }
 

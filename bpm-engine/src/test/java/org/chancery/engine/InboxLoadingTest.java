@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
@@ -109,7 +110,7 @@ class InboxLoadingTest {
         String first = newTask("32");
         int records = 520;
         for (int at = 0; at < records; at++) {
-            engine.backOffice().inboxes().setAutoAdvance(AMR_LI, at % 2 == 0);
+            engine.inboxes().setAutoAdvance(AMR_LI, at % 2 == 0);
         }
         String last = newTask("32");
 
@@ -145,7 +146,7 @@ class InboxLoadingTest {
         List<Row> rows = InboxPermitFixture.rows(engine, AMR_LI, here, Sort.URGENCY);
         assertThat(rows).extracting(row -> row.task().title()).containsExactly("broken", "sound");
         assertThat(rows.getLast().values()).containsKey("capital");
-        assertThat(engine.backOffice().inboxes().filterOptions(AMR_LI).steps()).isNotEmpty();
+        assertThat(engine.inboxes().filterOptions(AMR_LI).steps()).isNotEmpty();
         assertThat(engine.models().texts(definition, "en")).isEmpty();
         assertThat(InboxPermitFixture.titles(engine, AMR_LI, here.withSearch(number)))
                 .containsExactly("broken");
@@ -165,8 +166,7 @@ class InboxLoadingTest {
     }
 
     private static int tasksAhead(String number) {
-        return engine.backOffice()
-                .sla()
+        return engine.sla()
                 .waitState(FOUNDER, number)
                 .orElseThrow()
                 .ahead();

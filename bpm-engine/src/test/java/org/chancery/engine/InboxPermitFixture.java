@@ -87,8 +87,7 @@ final class InboxPermitFixture {
     }
 
     static List<Row> rows(Engine engine, Actor actor, Filter filter, Sort sort) {
-        return engine.backOffice()
-                .inboxes()
+        return engine.inboxes()
                 .page(actor, filter, sort, 0, UserTaskService.MAX_RESULTS)
                 .rows();
     }

@@ -1,5 +1,7 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.ShardedEngine;
+import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.ProcessAdminFixture.OPERATOR;
 import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
@@ -210,14 +212,14 @@ class JobFailoverIT extends ThreeNodeFixture {
                 .limit(8)
                 .toList();
         catchUp();
-        ProcessAdminService standby = standbys().getFirst().backOffice().processAdmin();
+        ProcessAdminService standby = standbys().getFirst().processAdmin();
         DryRun preview = standby.dryRun(OPERATOR, Request.suspension("wait", 1, true));
         String id = UUID.randomUUID().toString();
         RelocationServiceFixture.RETRY.run(() -> standby.submitBatch(OPERATOR, id, preview, Reason.MAINTENANCE));
 
         nodes.remove(stalledNode.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).crash();
         for (int node : nodes.keySet()) {
-            ProcessAdminService operations = engine(node).backOffice().processAdmin();
+            ProcessAdminService operations = engine(node).processAdmin();
             await(
                     "the batch is finished",
                     () -> operations
@@ -295,7 +297,7 @@ class JobFailoverIT extends ThreeNodeFixture {
         RelocationServiceFixture.submit(standby, applicant, "plain", Map.of("company", name));
         Contact contact = new Contact("mail", name + "@example.org", "en");
         RelocationServiceFixture.RETRY.run(
-                () -> post.registerContact(standby.backOffice().notifications(), applicant, contact));
+                () -> post.registerContact(standby.service(NotificationService.class), applicant, contact));
     }
 
     /** Returns the mail delivery status by case number. */
@@ -305,8 +307,7 @@ class JobFailoverIT extends ThreeNodeFixture {
                 .iterator()
                 .next()
                 .engine()
-                .backOffice()
-                .notifications()
+                .service(NotificationService.class)
                 .list(applicant, NotificationService.MAX_RESULTS)
                 .stream()
                 .filter(notification -> !notification.deliveries().isEmpty())

@@ -1,5 +1,7 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.LogOnlyNode;
+import org.chancery.engine.node.ShardedEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.LicenceNodeFixture.awaitCondition;
 import static org.chancery.engine.ShardedNodeFixture.EAST;

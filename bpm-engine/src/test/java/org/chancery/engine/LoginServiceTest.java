@@ -54,7 +54,7 @@ class LoginServiceTest {
     void start() {
         node = new LicenceNodeFixture(directory);
         engine = node.start();
-        logins = engine.backOffice().logins();
+        logins = engine.logins();
     }
 
     @AfterEach

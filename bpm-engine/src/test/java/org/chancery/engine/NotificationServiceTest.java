@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.ShardedEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -44,7 +45,7 @@ class NotificationServiceTest {
     static void open(@TempDir Path directory) {
         channels = new FakeNotificationChannels();
         fixture = new PermitFixture(directory, channels.channel("mail"), channels.channel("slow"));
-        notifications = fixture.engine.backOffice().notifications();
+        notifications = fixture.engine.service(NotificationService.class);
     }
 
     @AfterAll
@@ -206,7 +207,7 @@ class NotificationServiceTest {
         String inFlight;
         String waiting;
         try (Engine first = nodes.engine) {
-            NotificationService own = first.backOffice().notifications();
+            NotificationService own = first.service(NotificationService.class);
             Actor other = PermitFixture.newApplicant();
             inFlight = nodes.submit(applicant);
             waiting = nodes.submit(other);
@@ -217,8 +218,7 @@ class NotificationServiceTest {
         try (Engine next = nodes.start()) {
             awaitCondition("what waited", () -> !sentMessages(waiting).isEmpty());
             assertThat(sentMessages(inFlight)).hasSize(1);
-            assertThat(next.backOffice()
-                            .notifications()
+            assertThat(next.service(NotificationService.class)
                             .list(applicant, 1)
                             .getFirst()
                             .deliveries())
@@ -227,7 +227,7 @@ class NotificationServiceTest {
     }
 
     @Test
-    void addressFollowsItsApplicantIntoAnotherShardAndRatingsAreAddedUp(@TempDir Path directory)
+    void addressFollowsItsApplicantIntoAnotherShard(@TempDir Path directory)
             throws InterruptedException {
         InMemoryLedger main = new InMemoryLedger();
         main.sides(new InMemorySideLedgers());
@@ -237,7 +237,7 @@ class NotificationServiceTest {
         try (ShardedEngine engine = ShardedEngine.start(config, main, new InMemorySubjectKeyStore())) {
             engine.shards().add(ADMIN, "east", Set.of("31"));
             RelocationServiceFixture.RETRY.call(() -> engine.shards().engine("east")); // the shard starts automatically
-            NotificationService all = engine.backOffice().notifications();
+            NotificationService all = engine.service(NotificationService.class);
             String here = RelocationServiceFixture.submit(
                     engine, applicant, "leave", RelocationServiceFixture.form("pine", "6501", "elsewhere"));
             channels.registerContact(all, applicant, new Contact("mail", "founder@example.org", "en"));
@@ -258,14 +258,6 @@ class NotificationServiceTest {
             assertThat(all.contacts(applicant)).as("in both shards").containsExactly(other);
             all.unsubscribe(applicant, "mail");
             assertThat(all.contacts(applicant)).isEmpty();
-
-            RatingService ratings = engine.backOffice().ratings();
-            for (String number : List.of(here, there)) {
-                RelocationServiceFixture.decide(engine, number, "granted");
-                ratings.rate(
-                        applicant, number, RatingService.Grade.DISSATISFIED, "", ""); // no follow-up is deployed here
-            }
-            assertThat(ratings.totals()).map(RatingService.Totals::open).containsExactly(2L);
         }
     }
 

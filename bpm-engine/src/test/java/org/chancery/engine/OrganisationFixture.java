@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
@@ -159,7 +160,7 @@ public final class OrganisationFixture implements AutoCloseable {
                 ledger,
                 new InMemorySubjectKeyStore());
         tasks = node.tasks();
-        organisation = node.backOffice().organisation();
+        organisation = node.organisation();
         organisation.enrol(List.of(AMR_LI, AMR_WANG, TAX_ZHAO, CHIEF, COUNTER, SUPERUSER, CASHIER, ADMIN, FOUNDER));
     }
 

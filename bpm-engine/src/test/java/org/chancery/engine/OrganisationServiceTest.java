@@ -329,7 +329,7 @@ class OrganisationServiceTest {
         ClockUtil.reset(); // this node uses the system clock
         try (ShardedNodeFixture node = new ShardedNodeFixture(directory)) {
             Engine engine = node.engine();
-            OrganisationService all = engine.backOffice().organisation();
+            OrganisationService all = engine.organisation();
             all.enrol(List.of(AMR_LI, AMR_WANG, COUNTER));
             all.saveDepartment(ADMIN, new Department("west", "amr", "西区分局", Set.of("65")));
             all.savePosition(ADMIN, new Position("west", "west", "登记岗", Set.of("amr"), Set.of()));

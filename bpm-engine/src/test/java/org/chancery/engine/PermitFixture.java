@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,7 @@ import org.chancery.ledger.ConformanceChecker;
  * A node with an adjustable clock and two services, for notification and rating tests. A permit is promised within one
  * day and due within three; the registrar grants it or requests more information. The hotline reviews bad ratings.
  */
-final class PermitFixture implements AutoCloseable {
+public final class PermitFixture implements AutoCloseable {
 
     static final Duration DAY = Duration.ofDays(1);
 
@@ -76,8 +77,8 @@ final class PermitFixture implements AutoCloseable {
             {"id":"look","components":[{"type":"textarea","key":"comment","readonly":true},
              {"type":"textfield","key":"excludedAs","properties":{"privacy":"public"}}]}""";
 
-    final InMemoryLedger ledger = new InMemoryLedger();
-    final Engine engine;
+    public final InMemoryLedger ledger = new InMemoryLedger();
+    public final Engine engine;
     final InMemorySubjectKeyStore keys = new InMemorySubjectKeyStore();
     private final Path directory;
     private final List<NotificationChannel> channels;
@@ -100,14 +101,14 @@ final class PermitFixture implements AutoCloseable {
         }
     };
 
-    PermitFixture(Path directory, NotificationChannel... channels) {
+    public PermitFixture(Path directory, NotificationChannel... channels) {
         this.directory = directory;
         this.channels = List.of(channels);
         engine = start();
     }
 
     /** Starts a node with an empty database, so that all its state comes from the ledger. */
-    Engine start() {
+    public Engine start() {
         ServiceTaskHandler promise = context -> {
             context.setDeadlines(context.now().plus(DAY), context.now().plus(DAY.multipliedBy(3)));
             context.setStatus(Status.OPEN);
@@ -131,7 +132,7 @@ final class PermitFixture implements AutoCloseable {
                 keys);
     }
 
-    static Actor newApplicant() {
+    public static Actor newApplicant() {
         return new Actor("p-" + UUID.randomUUID(), "public", Set.of(Actor.Role.APPLICANT), Set.of());
     }
 
@@ -139,30 +140,30 @@ final class PermitFixture implements AutoCloseable {
         clockOffset.updateAndGet(time::plus);
     }
 
-    String submit(Actor applicant) {
+    public String submit(Actor applicant) {
         return RelocationServiceFixture.submit(engine, applicant, "permit", Map.of("company", "天山乳业"));
     }
 
-    void complete(Actor actor, String number, Map<String, Object> values) {
+    public void complete(Actor actor, String number, Map<String, Object> values) {
         String task = engine.tasks().inbox(actor, number).getFirst().id();
         RelocationServiceFixture.RETRY.complete(engine.tasks(), actor, task, values);
     }
 
-    String submitAndGrant(Actor applicant) {
+    public String submitAndGrant(Actor applicant) {
         String number = submit(applicant);
         complete(UngatedEngineFixture.AMR_LI, number, Map.of("verdict", "grant"));
         return number;
     }
 
     /** Returns the records as a third party sees them. */
-    String publicRecords() {
+    public String publicRecords() {
         return ledger.leaves(0, ledger.head().size()).stream()
                 .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("\n"));
     }
 
     /** Asserts that the database matches the ledger (I3) and that every record is checked and conformant (I5). */
-    void assertConsistent() {
+    public void assertConsistent() {
         LicenceNodeFixture.assertMatchesLedger(engine);
         ConformanceChecker checker = engine.newConformanceChecker();
         for (long leaf = 0; leaf < ledger.head().size(); leaf++) {

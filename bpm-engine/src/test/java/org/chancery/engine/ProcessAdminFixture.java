@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
@@ -129,7 +130,7 @@ final class ProcessAdminFixture implements AutoCloseable {
     }
 
     ProcessAdminService operations() {
-        return engine.backOffice().processAdmin();
+        return engine.processAdmin();
     }
 
     /** Runs one transaction through the commit gate. */

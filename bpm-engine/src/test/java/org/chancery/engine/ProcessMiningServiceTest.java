@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.ShardedEngine;
 import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -98,7 +99,7 @@ class ProcessMiningServiceTest {
         engine = ShardedEngine.start(config, main, new InMemorySubjectKeyStore());
         engine.shards().add(ADMIN, "east", Set.of("31"));
         RETRY.call(() -> engine.shards().engine("east"));
-        mining = engine.workbench().processMining();
+        mining = engine.service(ProcessMiningService.class);
     }
 
     @AfterAll

@@ -82,8 +82,7 @@ abstract class ReleaseMigrationChecks extends AbstractReleaseChecks {
         assertThat(Stream.of(stuck, further, ended))
                 .map(number -> releaseDriver.executionState(number).version())
                 .containsExactly(1, 2, 1);
-        assertThat(engine.backOffice()
-                        .processAdmin()
+        assertThat(engine.processAdmin()
                         .failures(
                                 AUDITOR,
                                 releases.progress(ANALYST, id).batches().getFirst()))

@@ -41,7 +41,7 @@ class ReleaseMigrationTest {
                             Map.of()));
             fixture.engine.close();
             fixture.start();
-            ReleaseService releases = fixture.engine.workbench().releases();
+            ReleaseService releases = fixture.engine.service(ReleaseService.class);
             LicenceNodeFixture.awaitCondition(
                     "it is migrated", () -> releases.progress(AUDITOR, id).done() == 1);
             assertThat(fixture.conformanceFindings()).hasSize(1);

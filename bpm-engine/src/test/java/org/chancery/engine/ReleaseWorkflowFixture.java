@@ -78,11 +78,11 @@ record ReleaseWorkflowFixture(Engine engine, String service) {
     }
 
     ReleaseService releases() {
-        return engine.workbench().releases();
+        return engine.service(ReleaseService.class);
     }
 
     DraftService drafts() {
-        return engine.workbench().drafts();
+        return engine.service(DraftService.class);
     }
 
     /** Releases the first version of the service. */
@@ -118,7 +118,7 @@ record ReleaseWorkflowFixture(Engine engine, String service) {
     }
 
     ReleaseService.Evidence evidence(String draft) {
-        return engine.workbench().collectEvidence(ANALYST, lastRevision(draft));
+        return WorkbenchServices.of(engine).collectEvidence(ANALYST, lastRevision(draft));
     }
 
     String propose(String draft, Terms terms) {
@@ -140,7 +140,7 @@ record ReleaseWorkflowFixture(Engine engine, String service) {
     }
 
     ProcessAdminService.ExecutionState executionState(String number) {
-        return engine.backOffice().processAdmin().executionState(ADMIN, number);
+        return engine.processAdmin().executionState(ADMIN, number);
     }
 
     /** Returns the main ledger's public records that contain this transition type and this text. */

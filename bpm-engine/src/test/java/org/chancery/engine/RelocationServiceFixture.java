@@ -1,5 +1,7 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.ShardedEngine;
+import org.chancery.engine.node.EngineNode;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
 
@@ -17,7 +19,7 @@ import org.operaton.bpm.engine.HistoryService;
  * Two test services for a company's relocation. The departure case is decided, registers the name, allocates a number
  * and sends a message to the arrival case. The arrival case is prepared first, then receives each such message.
  */
-final class RelocationServiceFixture {
+public final class RelocationServiceFixture {
 
     static final String BPMN = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
@@ -65,7 +67,7 @@ final class RelocationServiceFixture {
             {"id":"decide","components":[{"type":"textfield","key":"verdict","properties":{"privacy":"public"}}]}""";
 
     static final String CITIZEN = "650102199003074516";
-    static final RetryingClient RETRY = new RetryingClient(LicenceNodeFixture.TIMEOUT);
+    public static final RetryingClient RETRY = new RetryingClient(LicenceNodeFixture.TIMEOUT);
 
     private RelocationServiceFixture() {}
 
@@ -74,7 +76,7 @@ final class RelocationServiceFixture {
     }
 
     /** @param welcome the handler that an arrival case runs for each message */
-    static EngineConfig config(String node, Path directory, ServiceTaskHandler welcome) {
+    public static EngineConfig config(String node, Path directory, ServiceTaskHandler welcome) {
         ServiceBundle bundle = new ServiceBundle(
                 "moving", files(BPMN), Map.of("register", RelocationServiceFixture::register, "welcome", welcome));
         return new EngineConfig(
@@ -93,11 +95,11 @@ final class RelocationServiceFixture {
         }
     }
 
-    static Map<String, Object> form(String company, String district, String arrival) {
+    public static Map<String, Object> form(String company, String district, String arrival) {
         return Map.of("company", company, "district", district, "arrival", arrival, "citizen", CITIZEN);
     }
 
-    static String submit(Engine engine, Actor applicant, String service, Map<String, Object> form) {
+    public static String submit(Engine engine, Actor applicant, String service, Map<String, Object> form) {
         String key = UUID.randomUUID().toString();
         return RETRY.call(() -> engine.cases().start(applicant, service, form, key));
     }
@@ -106,7 +108,7 @@ final class RelocationServiceFixture {
         return engine.tasks().inbox(AMR_LI, number).getFirst().id();
     }
 
-    static void decide(Engine engine, String number, String verdict) {
+    public static void decide(Engine engine, String number, String verdict) {
         RETRY.complete(engine.tasks(), AMR_LI, task(engine, number), Map.of("verdict", verdict));
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.ShardedEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.RelocationServiceFixture.decide;
 import static org.chancery.engine.RelocationServiceFixture.form;

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.ShardedEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.RelocationServiceFixture.decide;
@@ -92,7 +93,7 @@ class ShardedEngineTest {
     void inboxIsOneListOverAllShards() {
         List<String> submitted =
                 List.of(submit("larch 1", "3101"), submit("larch 2", "6501"), submit("larch 3", "3102"));
-        InboxService inboxes = engine.backOffice().inboxes();
+        InboxService inboxes = engine.inboxes();
         InboxService.Filter larch =
                 InboxService.Filter.of(InboxService.Scope.UNASSIGNED).withSearch("larch");
 
@@ -110,7 +111,7 @@ class ShardedEngineTest {
     @Test
     void batchAndTheSuspensionOfAServiceReachEveryShard() throws InterruptedException {
         List<String> submitted = List.of(submit("rowan 1", "3101"), submit("rowan 2", "6501"));
-        ProcessAdminService operations = engine.backOffice().processAdmin();
+        ProcessAdminService operations = engine.processAdmin();
         int version = operations.executionState(ADMIN, submitted.getFirst()).version();
         for (boolean suspended : List.of(true, false)) {
             operations.setServiceSuspended(ADMIN, "leave", suspended, ProcessAdminService.Reason.MAINTENANCE);
@@ -136,8 +137,8 @@ class ShardedEngineTest {
     void backtestTriesTheNewestCasesOfAllShards() throws InterruptedException {
         List<String> submitted =
                 List.of(submit("birch 1", "3101"), submit("birch 2", "6501"), submit("birch 3", "3102"));
-        BacktestService backtests = engine.workbench().backtests();
-        ModelFiles files = engine.workbench().drafts().files(AUDITOR, new ModelRevisionRef.DeployedVersion("leave", 1));
+        BacktestService backtests = engine.service(BacktestService.class);
+        ModelFiles files = engine.service(DraftService.class).files(AUDITOR, new ModelRevisionRef.DeployedVersion("leave", 1));
 
         String run = backtests.start(AUDITOR, new BacktestService.Request("leave", files, Instant.EPOCH, 3, true));
         LicenceNodeFixture.awaitCondition(
@@ -301,7 +302,7 @@ class ShardedEngineTest {
         Actor person = new Actor("p-leaving", "public", Set.of(Actor.Role.APPLICANT), Set.of());
         String here = RelocationServiceFixture.submit(engine, person, "leave", form("fir", "65", ""));
         String there = RelocationServiceFixture.submit(engine, person, "leave", form("yew", "31", ""));
-        DocumentService documentService = engine.backOffice().documents();
+        DocumentService documentService = engine.documents();
         byte[] lease = DocumentFixture.pdf("lease", 1_100_000);
         Map<String, String> documents = Map.of(
                 here, RelocationServiceFixture.RETRY.attach(documentService, person, here, lease, Set.of()),

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -87,9 +88,9 @@ class StandbyIT extends ThreeNodeFixture {
     }
 
     private void assertHouseholdErasureViaStandbys(Engine here, Engine there, String device) throws Exception {
-        HouseholdService leading = nodes.get(leader()).engine().city().households();
-        HouseholdService first = here.city().households();
-        HouseholdService second = there.city().households();
+        HouseholdService leading = nodes.get(leader()).engine().service(HouseholdService.class);
+        HouseholdService first = here.service(HouseholdService.class);
+        HouseholdService second = there.service(HouseholdService.class);
         assertThat(first.findKey(CityServices.TWIN, device, 1)).isEmpty();
         byte[] key = leading.currentKeys(CityServices.TWIN, Set.of(device))
                 .get(device)
@@ -129,17 +130,17 @@ class StandbyIT extends ThreeNodeFixture {
 
         String number = here.cases().start(FOUNDER, "licence", LicenceBundles.application(), "a");
         ModelFiles licence =
-                here.workbench().drafts().files(ANALYST, new ModelRevisionRef.DeployedVersion("licence", 1));
-        assertThat(here.workbench().checks().check(ANALYST, licence))
-                .isEqualTo(nodes.get(leader()).engine().workbench().checks().check(ANALYST, licence));
+                here.service(DraftService.class).files(ANALYST, new ModelRevisionRef.DeployedVersion("licence", 1));
+        assertThat(here.service(ModelCheckService.class).check(ANALYST, licence))
+                .isEqualTo(nodes.get(leader()).engine().service(ModelCheckService.class).check(ANALYST, licence));
         assertThat(here.cases().view(FOUNDER, number).summary().number())
                 .as("what was written through a standby is read there at once")
                 .isEqualTo(number);
         assertThat(here.cases().start(FOUNDER, "licence", LicenceBundles.application(), "a"))
                 .isEqualTo(number);
 
-        Map<String, String> keys = here.city().devices().issueKeys(ADMIN, List.of("lamp"), "");
-        assertThat(nodes.get(leader()).engine().city().devices().credentials(CityServices.TWIN, 0))
+        Map<String, String> keys = here.service(DeviceService.class).issueKeys(ADMIN, List.of("lamp"), "");
+        assertThat(nodes.get(leader()).engine().service(DeviceService.class).credentials(CityServices.TWIN, 0))
                 .as("the leader has the key that a standby has shown")
                 .singleElement()
                 .satisfies(lamp -> assertThat(lamp.key()).contains(keys.get("lamp")));
@@ -150,7 +151,7 @@ class StandbyIT extends ThreeNodeFixture {
                 () -> there.tasks().inbox(AMR_LI).stream()
                         .anyMatch(task -> task.caseNumber().equals(number)));
         String task = task(there, AMR_LI, number);
-        InboxService inboxes = there.backOffice().inboxes();
+        InboxService inboxes = there.inboxes();
         InboxService.Filter mine = InboxService.Filter.of(InboxService.Scope.MINE);
         assertThat(inboxes.claimNext(AMR_LI, InboxService.Filter.of(InboxService.Scope.TO_DO), ""))
                 .isPresent();

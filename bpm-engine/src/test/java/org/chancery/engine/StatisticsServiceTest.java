@@ -1,5 +1,7 @@
 package org.chancery.engine;
 
+import org.chancery.engine.node.ShardedEngine;
+import org.chancery.engine.node.EngineNode;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -69,7 +71,7 @@ class StatisticsServiceTest {
         engine = ShardedEngine.start(config, main, new InMemorySubjectKeyStore());
         engine.shards().add(ADMIN, "east", Set.of("31"));
         RETRY.call(() -> engine.shards().engine("east"));
-        statistics = engine.backOffice().statistics();
+        statistics = engine.service(StatisticsService.class);
         model = engine.models().versions().getFirst().sha256();
     }
 
@@ -202,7 +204,7 @@ class StatisticsServiceTest {
     @Test
     void supervisorSeesNoStatisticsOfAnotherDistrict() {
         Actor head = UngatedEngineFixture.person("p-district-head", "tax", Role.SUPERVISOR, "tax");
-        OrganisationService organisation = engine.backOffice().organisation();
+        OrganisationService organisation = engine.organisation();
         organisation.enrol(List.of(head));
         organisation.saveDepartment(ADMIN, new OrganisationService.Department("tax-east", "tax", "East", Set.of(EAST)));
         organisation.savePosition(

@@ -70,7 +70,7 @@ abstract class TaskDraftChecks extends AbstractCaseDocumentChecks {
     void substituteContinuesTheAbsentUsersDraft() {
         Actor absent = person("p-" + UUID.randomUUID(), "amr", Role.CLERK, "amr");
         Actor deputy = person("p-" + UUID.randomUUID(), "amr", Role.CLERK, "amr");
-        OrganisationService duties = engine.backOffice().organisation();
+        OrganisationService duties = engine.organisation();
         duties.enrol(List.of(absent, deputy));
         engine.tasks().claim(absent, task);
         documentService.saveDraft(absent, task, Map.of("reason", "一半"));

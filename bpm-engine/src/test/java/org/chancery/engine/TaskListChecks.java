@@ -131,7 +131,7 @@ abstract class TaskListChecks extends AbstractInboxChecks {
     void substituteSeesTheAbsentUsersTasksUntilTheEnd() {
         Actor away = UngatedEngineFixture.person("p-away", "amr", Role.CLERK, "amr");
         Actor deputy = UngatedEngineFixture.person("p-deputy", "amr", Role.CLERK, "amr");
-        OrganisationService organisation = engine().backOffice().organisation();
+        OrganisationService organisation = engine().organisation();
         organisation.enrol(List.of(away, deputy));
         engine().tasks().claim(away, InboxPermitFixture.task(engine(), away, submit("14", "held", Map.of())));
         Filter mine = Filter.of(Scope.MINE).withJurisdiction("14");
@@ -155,7 +155,7 @@ abstract class TaskListChecks extends AbstractInboxChecks {
         Actor local = UngatedEngineFixture.person("p-local", "amr", Role.CLERK, "amr");
         submit("1501", "near", Map.of());
         submit("1502", "far", Map.of());
-        OrganisationService organisation = engine().backOffice().organisation();
+        OrganisationService organisation = engine().organisation();
         organisation.enrol(List.of(local));
         organisation.saveDepartment(ADMIN, new OrganisationService.Department("near", "amr", "Near", Set.of("1501")));
         organisation.savePosition(

@@ -26,10 +26,9 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyBundlesAndValidatorsArePublic = classes()
             .that()
-            .resideInAnyPackage("org.chancery.processes.est", "org.chancery.processes.evl")
+            .resideInAnyPackage("org.chancery.processes.est")
             .and()
-            .doNotHaveSimpleName("ServiceRatingBundle")
-            .and()
+            
             .doNotHaveSimpleName("BusinessRegistrationBundle")
             .and()
             .doNotHaveSimpleName("BusinessRegistrationChecks")

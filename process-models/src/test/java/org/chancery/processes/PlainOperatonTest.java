@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.processes.est.BusinessRegistrationBundle;
-import org.chancery.processes.evl.ServiceRatingBundle;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
@@ -54,8 +53,7 @@ class PlainOperatonTest {
         LegalClock legal = TestCalendar.legalClock();
         Stream.of(
                         StarterServiceTemplate.files("stall", "Stall", "amr").resources(),
-                        BusinessRegistrationBundle.bundle(legal).resources(),
-                        ServiceRatingBundle.bundle(legal).resources())
+                        BusinessRegistrationBundle.bundle(legal).resources())
                 .forEach(files -> {
                     DeploymentBuilder deployment = engine.getRepositoryService().createDeployment();
                     files.forEach(

@@ -1,5 +1,6 @@
 package org.chancery.processes;
 
+import org.chancery.engine.ScenarioService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ServiceBundle;
@@ -27,7 +28,6 @@ import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.processes.est.BusinessRegistrationChecks;
-import org.chancery.processes.evl.ServiceRatingBundle;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.chancery.testkit.Suite;
@@ -51,7 +51,7 @@ class StarterServiceTemplateIT {
                 Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), Instant.parse("2026-11-23T01:00:00Z")));
         LegalClock legal = TestCalendar.legalClock();
         List<ServiceBundle> shipped =
-                List.of(BusinessRegistrationBundle.bundle(legal), ServiceRatingBundle.bundle(legal));
+                List.of(BusinessRegistrationBundle.bundle(legal));
         EngineConfig config = new EngineConfig(
                 "node",
                 DatabaseFixture.in(data.resolve("node")),
@@ -62,9 +62,9 @@ class StarterServiceTemplateIT {
         ModelFiles stall = StarterServiceTemplate.files("stall", "Stalls & \"kiosks\" <摊位> \\u", "amr");
         try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("starter.example/main", data));
                 Engine engine = EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys())) {
-            ModelCheckService checks = engine.workbench().checks();
+            ModelCheckService checks = engine.service(ModelCheckService.class);
             assertThat(checks.check(ANALYST, stall)).isEqualTo(CLEAN);
-            assertThat(engine.workbench().scenarios().run(ANALYST, stall).results())
+            assertThat(engine.service(ScenarioService.class).run(ANALYST, stall).results())
                     .singleElement()
                     .satisfies(result -> assertThat(result.failure()).isEmpty());
             for (ServiceBundle service : shipped) {

@@ -47,7 +47,7 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     }
 
     private TwinNode(TwinConfig config, Engine engine) {
-        CityServices services = engine.city();
+        CityServices services = CityServices.of(engine);
         try {
             replica = register(TwinJournalReplica.start(
                     config,

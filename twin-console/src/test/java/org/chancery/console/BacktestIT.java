@@ -63,7 +63,7 @@ class BacktestIT {
 
     private static String createDraft(ConsoleFixture console) {
         Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
-        DraftService drafts = console.bean(Engine.class).workbench().drafts();
+        DraftService drafts = console.bean(Engine.class).service(DraftService.class);
         ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(
                 drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01"), 1);
         String changed = drafts.files(analyst, first)

@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import com.microsoft.playwright.options.AriaRole;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -8,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Repeats a browser action while the page asks the user to try again. */
-final class BrowserRetry {
+public final class BrowserRetry {
 
     /** Timeout for anything to appear, allowing for a slow machine that runs the node, browser and build. */
     static final double TIMEOUT_MILLIS = 60_000;
@@ -57,5 +58,15 @@ final class BrowserRetry {
 
     private static void markErrorsRead(Page page) {
         page.locator(".notice-problem").evaluateAll("notices => notices.forEach(notice => notice.dataset.read = '')");
+    }
+
+
+/** Presses a button until the expected element appears. */
+    public static void press(Page page, String button, Locator expected) {
+        until(
+                page,
+                () -> page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button))
+                        .click(),
+                expected);
     }
 }

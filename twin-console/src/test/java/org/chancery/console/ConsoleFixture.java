@@ -33,7 +33,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * Runs the whole application, with its real ledger and engine, and a browser; or only the browser, connected to nodes
  * in other processes.
  */
-final class ConsoleFixture implements AutoCloseable {
+public final class ConsoleFixture implements AutoCloseable {
 
     static final String PASSWORD = "chancery-demo";
 
@@ -44,9 +44,9 @@ final class ConsoleFixture implements AutoCloseable {
     private final String address;
 
     /** Errors that pages logged to the browser console, and requests to other hosts. */
-    final List<String> browserErrors = new ArrayList<>();
+    public final List<String> browserErrors = new ArrayList<>();
 
-    ConsoleFixture(Path data) {
+    public ConsoleFixture(Path data) {
         this(new SpringApplication(Application.class), data, true);
     }
 
@@ -106,7 +106,7 @@ final class ConsoleFixture implements AutoCloseable {
         return address;
     }
 
-    <T> T bean(Class<T> type) {
+    public <T> T bean(Class<T> type) {
         return application.orElseThrow().getBean(type);
     }
 
@@ -146,7 +146,7 @@ final class ConsoleFixture implements AutoCloseable {
     }
 
     /** Opens a page without signing in. */
-    Page openAnonymous(String language, ColorScheme scheme, int width, int height) {
+    public Page openAnonymous(String language, ColorScheme scheme, int width, int height) {
         BrowserContext context = browser.newContext(new Browser.NewContextOptions()
                 .setBaseURL(address)
                 .setLocale(language)
@@ -181,11 +181,11 @@ final class ConsoleFixture implements AutoCloseable {
     }
 
     /** Opens a page signed in as this user, in Chinese at desktop size. */
-    Page openAs(String name) {
+    public Page openAs(String name) {
         return openAs(name, "zh-CN", ColorScheme.LIGHT, 1280, 800);
     }
 
-    Page openAs(String name, String language, ColorScheme scheme, int width, int height) {
+    public Page openAs(String name, String language, ColorScheme scheme, int width, int height) {
         Page page = openAnonymous(language, scheme, width, height);
         if (application.isEmpty()) { // clusters and identity providers, where signing in is part of the subject
             return signIn(page, name);

@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.engine.DeviceService;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -154,7 +155,7 @@ class DevicesIT {
 
     @Test
     void householdMovesOutAndTwoOfficersEraseItsReadings() throws IOException, InterruptedException {
-        CityServices cityServices = console.bean(Engine.class).city();
+        CityServices cityServices = CityServices.of(console.bean(Engine.class));
         cityServices.devices().issueKeys(RegistrationCaseFixture.actor(console, "admin"), List.of(METER), "");
         String inspection = openInspectionCase(cityServices);
 
@@ -253,7 +254,7 @@ class DevicesIT {
     }
 
     private static String key(String id) {
-        return console.bean(Engine.class).city().devices().credentials(CityServices.TWIN, 0).stream()
+        return console.bean(Engine.class).service(DeviceService.class).credentials(CityServices.TWIN, 0).stream()
                 .filter(each -> each.device().id().equals(id))
                 .flatMap(each -> each.key().stream())
                 .findFirst()

@@ -50,7 +50,7 @@ class EveryRouteIT {
         checks = List.of(
                 new RouteCheck(ANONYMOUS, "login", "", ".demo"),
                 new RouteCheck(ANONYMOUS, "verify", "", ".drop"),
-                new RouteCheck(ANONYMOUS, "ratings", "", ROW),
+                
                 new RouteCheck(
                         ANONYMOUS,
                         "city/effects",

@@ -178,7 +178,6 @@ class ExternalTaskClientsIT {
 
     private static List<LoginService.Entry> loginEntries(String name) {
         return engine
-                .backOffice()
                 .logins()
                 .entries(actor("auditor"), Optional.of(actor(name).personId()), false, 0, 10)
                 .stream()

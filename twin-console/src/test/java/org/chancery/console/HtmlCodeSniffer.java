@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Finds the WCAG AA errors that pa11y would report for a page, using its runner, HTML_CodeSniffer. */
-final class HtmlCodeSniffer {
+public final class HtmlCodeSniffer {
 
     /**
      * Ignores false positives caused by reading only markup: hidden elements, the two forms whose button is outside
@@ -25,12 +25,12 @@ final class HtmlCodeSniffer {
 
     private final String load;
 
-    HtmlCodeSniffer() throws IOException, InterruptedException {
+    public HtmlCodeSniffer() throws IOException, InterruptedException {
         String script = NodeJsProcess.readPackageFile("@pa11y/html_codesniffer/build/HTMLCS.js");
         load = "() => { (function () {" + script + "\n}).call(window) }";
     }
 
-    List<String> errors(Page page) {
+    public List<String> errors(Page page) {
         page.evaluate(load);
         return ((List<?>) page.evaluate(RUN)).stream().map(String.class::cast).toList();
     }

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.RetryingClient;
@@ -175,7 +175,6 @@ class InboxBrowserIT {
 
     private void bulkReassignAndUndo() {
         RETRY.run(() -> console.bean(Engine.class)
-                .backOffice()
                 .organisation()
                 .enrol(List.of(
                         RegistrationCaseFixture.actor(console, "registrar"),

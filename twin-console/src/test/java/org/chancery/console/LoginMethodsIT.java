@@ -137,7 +137,7 @@ class LoginMethodsIT {
         assertThat(application.getBean(DisplayNameResolver.class).name(aygul, Locale.CHINA))
                 .contains("Aygul Tursun");
         OrganisationService organisation =
-                application.getBean(Engine.class).backOffice().organisation();
+                application.getBean(Engine.class).organisation();
         await("her place on the list of staff")
                 .atMost(Duration.ofMillis((long) BrowserRetry.TIMEOUT_MILLIS))
                 .until(() -> organisation.chart(actor("admin")).toString().contains(aygul));
@@ -327,7 +327,6 @@ class LoginMethodsIT {
                 .until(
                         () -> application
                                 .getBean(Engine.class)
-                                .backOffice()
                                 .logins()
                                 .entries(actor("auditor"), Optional.empty(), false, 0, 200)
                                 .stream()

@@ -24,7 +24,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseCertificationService.State;
 import org.chancery.engine.Engine;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.CertificationStatus;

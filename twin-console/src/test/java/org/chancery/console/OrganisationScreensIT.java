@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.UUID;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
-import org.chancery.engine.RatingService;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.testkit.Requires;
@@ -213,35 +212,5 @@ class OrganisationScreensIT {
                         .task()
                         .assignee())
                 .contains(actor("registrar2").personId());
-    }
-
-    @Test
-    void ratingHandlerCannotReviewTheAppeal() {
-        String rated = RegistrationCaseFixture.createRefused(console).number();
-        RatingService ratings = engine.backOffice().ratings();
-        RETRY.run(() -> ratings.rate(actor("founder"), rated, RatingService.Grade.DISSATISFIED, "", ""));
-        String number =
-                ratings.find(actor("founder"), rated).orElseThrow().followUp().orElseThrow();
-        String note = "住所证明与申请不符";
-        for (Map<String, Object> entered : List.<Map<String, Object>>of(
-                Map.of("contactResult", "reached", "finding", "mistaken", "proof", "rater", "contactNote", note),
-                Map.of("answer", note),
-                Map.of("callBackResult", "dissatisfied", "callBackNote", note))) {
-            RegistrationCaseFixture.complete(console, "hotline", number, entered);
-        }
-        RegistrationCaseFixture.complete(
-                console, "founder", number, Map.of("response", "appeal", "appealGround", note));
-
-        Page page = signIn("hotline", "en");
-        page.navigate("inbox?task="
-                + engine.tasks().inbox(actor("hotline"), number).getFirst().id());
-        assertThat(page.locator(".handover .notice")).containsText("A different person must do this step");
-        page.locator("#pick-all").check();
-        page.locator("#bulk-claim").click();
-        assertThat(page.locator(".bulk-sum")).hasText("Dry run of 1: 0 to change, 0 unchanged, 1 refused.");
-        assertThat(page.locator(".bulk-reasons summary")).containsText("You already worked on this case");
-        screens.check(page, "appeal-barred", "en");
-        RegistrationCaseFixture.complete(
-                console, "hotline2", number, Map.of("reviewDecision", "uphold", "reviewNote", note));
     }
 }

@@ -149,8 +149,7 @@ class ProcessAdminScreensIT {
         screens.check(page, "incident-dry-run", "zh-CN");
 
         numbers.subList(0, 2)
-                .forEach(number -> RETRY.run(() -> engine.backOffice()
-                        .processAdmin()
+                .forEach(number -> RETRY.run(() -> engine.processAdmin()
                         .editVariable(actor("admin"), number, "copies", "two", "2", Reason.WRONG_VALUE)));
         confirm("FAULT_MENDED", ".batch-state", "已结束");
         assertThat(page.locator("progress")).hasAttribute("value", "3");

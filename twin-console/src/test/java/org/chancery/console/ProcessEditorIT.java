@@ -20,12 +20,10 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
-import org.chancery.engine.BackOfficeServices;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelRevisionRef;
-import org.chancery.engine.WorkbenchServices;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -80,10 +78,7 @@ class ProcessEditorIT {
                         }
                         try {
                             Object answer = method.invoke(real, given);
-                            BackOfficeServices.Decorator decorator = OutageConfiguration::withOutage;
-                            return answer instanceof WorkbenchServices workbench
-                                    ? workbench.decorate(decorator)
-                                    : answer;
+                            return answer instanceof DraftService drafts ? withOutage(DraftService.class, drafts) : answer;
                         } catch (InvocationTargetException thrown) {
                             throw thrown.getCause();
                         }
@@ -95,7 +90,7 @@ class ProcessEditorIT {
     static void open() {
         console = ConsoleFixture.with(OutageConfiguration.class, data);
         ConsoleFixture.awaitWritable(console.bean(Engine.class));
-        drafts = console.bean(Engine.class).workbench().drafts();
+        drafts = console.bean(Engine.class).service(DraftService.class);
         analyst = RegistrationCaseFixture.actor(console, "analyst");
     }
 
@@ -280,7 +275,7 @@ class ProcessEditorIT {
     void modelIsSavedAsItWasOpenedButForWhatWasChanged() throws IOException {
         Map<String, String> models = new TreeMap<>();
         for (String directory : List.of(
-                "src/test/resources/modeler", "../process-models/src/main", System.getProperty("chancery.miwg", ""))) {
+                "src/test/resources/modeler", "../process-models/src/main", "../features", System.getProperty("chancery.miwg", ""))) {
             models.putAll(directory.isEmpty() ? Map.of() : readModels(Path.of(directory)));
         }
         assertThat(models).containsKeys("foreign.bpmn", "est.bpmn");

@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.engine.DraftService;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -143,7 +144,7 @@ class ProcessMiningIT {
     }
 
     private static void deployWithAnotherTarget() {
-        ModelFiles files = engine.workbench().drafts().files(analyst, FIRST);
+        ModelFiles files = engine.service(DraftService.class).files(analyst, FIRST);
         String quicker = files.texts().get("est.bpmn").replace("\"PT8H\"", "\"PT6H\"");
         engine.models()
                 .deploy(analyst, "est", files.with(Map.of("est.bpmn", quicker)).resources());
@@ -153,7 +154,7 @@ class ProcessMiningIT {
 
     @Test
     void documentationIsPrintedWithItsHashOnEachPageAndADraftsIsForAnalystsOnly() throws Exception {
-        String hash = engine.workbench().drafts().files(analyst, FIRST).hash();
+        String hash = engine.service(DraftService.class).files(analyst, FIRST).hash();
         Page page = console.openAs("analyst");
         page.navigate("models");
         Page manual = page.waitForPopup(
@@ -170,7 +171,7 @@ class ProcessMiningIT {
                     .hasSize(document.getNumberOfPages() + 2);
         }
 
-        String draft = engine.workbench().drafts().createFromVersion(analyst, FIRST, "Quicker");
+        String draft = engine.service(DraftService.class).createFromVersion(analyst, FIRST, "Quicker");
         String address = "documentation/" + new ModelRevisionRef.DraftRevision(draft, 1).text() + ".pdf?language=en";
         APIResponse pdf = page.request().get(address);
         try (PDDocument document = Loader.loadPDF(pdf.body())) {

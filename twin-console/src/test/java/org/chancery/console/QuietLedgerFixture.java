@@ -35,7 +35,7 @@ public final class QuietLedgerFixture {
                 .map(Actor::personId)
                 .toList();
         long end = System.nanoTime() + RETRY.timeout().toNanos();
-        while (!enrolledPersonIds(engine.backOffice().organisation(), admin).containsAll(staff)) {
+        while (!enrolledPersonIds(engine.organisation(), admin).containsAll(staff)) {
             assertThat(System.nanoTime()).as("time until all are enrolled").isLessThan(end);
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
         }

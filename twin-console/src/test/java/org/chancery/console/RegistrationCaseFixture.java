@@ -76,7 +76,7 @@ public record RegistrationCaseFixture(String number) {
     }
 
     /** Creates a case that the registrar has refused. */
-    static RegistrationCaseFixture createRefused(ConsoleFixture console) {
+    public static RegistrationCaseFixture createRefused(ConsoleFixture console) {
         String number = submit(console, "乌鲁木齐红柳软件有限公司");
         complete(
                 console,
@@ -93,7 +93,7 @@ public record RegistrationCaseFixture(String number) {
         return RETRY.call(() -> engine.cases().start(founder, "est", application(company), company));
     }
 
-    static void complete(ConsoleFixture console, String person, String number, Map<String, Object> values) {
+    public static void complete(ConsoleFixture console, String person, String number, Map<String, Object> values) {
         Engine engine = console.bean(Engine.class);
         Actor clerk = actor(console, person);
         Task task = engine.tasks().inbox(clerk).stream()
@@ -104,7 +104,7 @@ public record RegistrationCaseFixture(String number) {
         RETRY.complete(engine.tasks(), clerk, task.id(), values);
     }
 
-    static Actor actor(ConsoleFixture console, String person) {
+    public static Actor actor(ConsoleFixture console, String person) {
         return console.bean(AccountStore.class)
                 .findByUsername(person)
                 .orElseThrow()

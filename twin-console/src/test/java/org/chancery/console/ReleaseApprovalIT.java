@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.processes.StarterServiceTemplate;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -80,7 +81,7 @@ class ReleaseApprovalIT {
 
     /** Creates a draft that changes the id of the step where a case is waiting, and keeps one scenario. */
     private static String createDraft() {
-        DraftService drafts = console.bean(Engine.class).workbench().drafts();
+        DraftService drafts = console.bean(Engine.class).service(DraftService.class);
         Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
         ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(
                 drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01-2026"), 1);
@@ -142,15 +143,15 @@ class ReleaseApprovalIT {
         assertThat(monday.path("receipt").asText()).contains(monday.findValuesAsText("sha256"));
     }
 
-    /** Uses the rating service, because business registration allows only one pending change at a time. */
+    /** Uses a new service, because business registration allows only one pending change at a time. */
     @Test
     void proposalIsWithdrawnReturnedAndRevoked() {
-        DraftService drafts = console.bean(Engine.class).workbench().drafts();
+        DraftService drafts = console.bean(Engine.class).service(DraftService.class);
         Actor author = RegistrationCaseFixture.actor(console, "analyst");
         ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(
-                drafts.createFromVersion(author, new ModelRevisionRef.DeployedVersion("evl", 1), "Ratings"), 1);
+                drafts.create(author, "stall", "Stall", StarterServiceTemplate.files("stall", "Stall", "amr").texts()), 1);
         ModelFiles files = drafts.files(author, first);
-        Map<String, String> noted = Map.of("evl_en.properties", files.texts().get("evl_en.properties") + "\n# 2026\n");
+        Map<String, String> noted = Map.of("stall_en.properties", files.texts().get("stall_en.properties") + "\n# 2026\n");
         drafts.save(
                 author, first, noted, files.filterBySuffix(ModelFiles.SCENARIO).keySet());
         Page analyst = console.openAs("analyst");

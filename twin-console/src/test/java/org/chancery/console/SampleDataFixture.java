@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.engine.BackOfficeServices;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
@@ -26,7 +25,6 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.OrganisationService;
 import org.chancery.engine.ProcessAdminService;
-import org.chancery.engine.RatingService;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.springframework.context.annotation.Bean;
 
@@ -50,7 +48,6 @@ final class SampleDataFixture {
 
     private final ConsoleFixture console;
     private final Engine engine;
-    private final BackOfficeServices backOffice;
 
     /** Case numbers. */
     final String registered;
@@ -68,7 +65,6 @@ final class SampleDataFixture {
     SampleDataFixture(ConsoleFixture console) {
         this.console = console;
         engine = console.bean(Engine.class);
-        backOffice = engine.backOffice();
         RegistrationCaseFixture.submit(console, "乌鲁木齐胡杨软件有限公司");
         ClockConfiguration time = console.bean(ClockConfiguration.class);
         time.offset = time.offset.plusDays(7); // makes the first case overdue
@@ -77,7 +73,7 @@ final class SampleDataFixture {
         examined = RegistrationCaseFixture.submit(console, "乌鲁木齐云杉软件有限公司");
         task = engine.tasks().inbox(actor("registrar"), examined).getFirst().id();
         examine();
-        rateAndRequestErasure();
+        requestErasure();
         createFailingRetry();
         deployAnotherVersion();
         RegistrationCaseFixture.submit(console, "乌鲁木齐白杨软件有限公司");
@@ -86,7 +82,7 @@ final class SampleDataFixture {
     }
 
     private String draftThresholdChange() {
-        DraftService drafts = engine.workbench().drafts();
+        DraftService drafts = engine.service(DraftService.class);
         Actor analyst = actor("analyst");
         String id = RETRY.call(
                 () -> drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 2), "P01-2027"));
@@ -109,17 +105,15 @@ final class SampleDataFixture {
         Actor clerk = actor("registrar");
         Actor colleague = actor("registrar2");
         RETRY.run(() -> engine.tasks().claim(clerk, task));
-        RETRY.run(() -> backOffice.documents().attach(clerk, examined, "示范路88号.pdf", bytes("%PDF-1.7 lease")));
-        RETRY.run(() -> backOffice.documents().comment(colleague, examined, REMARK + " @registrar", List.of(clerk)));
+        RETRY.run(() -> engine.documents().attach(clerk, examined, "示范路88号.pdf", bytes("%PDF-1.7 lease")));
+        RETRY.run(() -> engine.documents().comment(colleague, examined, REMARK + " @registrar", List.of(clerk)));
         Instant tomorrow = console.bean(Clock.class).instant().plus(Duration.ofDays(1));
         OrganisationService.SubstitutionTerms substitution = new OrganisationService.SubstitutionTerms(
                 clerk.personId(), colleague.personId(), tomorrow, tomorrow.plus(Duration.ofDays(7)), Set.of());
-        RETRY.run(() -> backOffice.organisation().createSubstitution(clerk, substitution));
+        RETRY.run(() -> engine.organisation().createSubstitution(clerk, substitution));
     }
 
-    private void rateAndRequestErasure() {
-        Actor founder = actor("founder");
-        RETRY.run(() -> backOffice.ratings().rate(founder, refused, RatingService.Grade.DISSATISFIED, REMARK, ""));
+    private void requestErasure() {
         Actor officer = actor("officer");
         String person =
                 engine.erasures().dataSubjects(officer, refused).getLast().id();
@@ -135,7 +129,7 @@ final class SampleDataFixture {
                 "print_en.properties", bytes("title=A further copy of a licence\nelement.press=Print the licence"));
         RETRY.run(() -> engine.models().deploy(actor("analyst"), "print", files));
         RETRY.run(() -> engine.cases().start(actor("founder"), "print", Map.of("copies", "two"), "copy"));
-        ProcessAdminService operations = backOffice.processAdmin();
+        ProcessAdminService operations = engine.processAdmin();
         Actor operator = actor("operator");
         String cause = await().atMost(Duration.ofSeconds(60))
                 .until(() -> operations.causes(operator), causes -> !causes.isEmpty())
@@ -166,7 +160,7 @@ final class SampleDataFixture {
                 .toList();
         LoginService.Report report =
                 new LoginService.Report(UUID.randomUUID().toString(), "node-1", entries, List.of(), List.of());
-        RETRY.run(() -> backOffice.logins().record(report));
+        RETRY.run(() -> engine.logins().record(report));
     }
 
     private static byte[] bytes(String text) {

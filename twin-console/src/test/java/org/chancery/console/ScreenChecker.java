@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.console.shell.MessageBundles;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ScreenshotAnimations;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Checks a page at desktop, wide and phone widths, in light and dark mode, and records visible defects. With
@@ -60,11 +60,11 @@ public final class ScreenChecker {
     private final Path directory;
     private final List<String> findings = new ArrayList<>();
 
-    ScreenChecker(Path directory) {
+    public ScreenChecker(Path directory) {
         this.directory = directory;
     }
 
-    List<String> findings() {
+    public List<String> findings() {
         return findings;
     }
 
@@ -72,7 +72,7 @@ public final class ScreenChecker {
      * @param name the page's name, used in file names
      * @param language the expected language of the page
      */
-    void check(Page page, String name, String language) {
+    public void check(Page page, String name, String language) {
         checkLanguage(page, name, language);
         check(page, name + "-" + language + "-wide", WIDE);
         check(page, name + "-" + language + "-phone", PHONE);
@@ -117,7 +117,7 @@ public final class ScreenChecker {
     }
 
     /** Saves a screenshot, if the run asks for screenshots. */
-    void screenshot(Page page, String name) {
+    public void screenshot(Page page, String name) {
         if (!SCREENSHOTS) {
             return;
         }
@@ -129,7 +129,7 @@ public final class ScreenChecker {
 
     /** An untranslated message key is displayed as is, and is recognised by the prefix it shares with known keys. */
     private static String messageKeyPrefixes() {
-        return Stream.of("org.chancery.console.messages", "org.chancery.engine.messages")
+        return MessageBundles.installed().stream()
                 .flatMap(bundle -> ResourceBundle.getBundle(bundle, Locale.ENGLISH).keySet().stream())
                 .map(key -> key.split("\\.")[0])
                 .distinct()

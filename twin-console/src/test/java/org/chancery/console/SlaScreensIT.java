@@ -105,7 +105,7 @@ class SlaScreensIT {
         retry.addShard(console.bean(ShardRegistry.class), "west", "6501");
         String west = RegistrationCaseFixture.submit(console, "乌鲁木齐胡杨软件有限公司");
         assertThat(console.bean(ShardRegistry.class).shardOf(west)).isEqualTo("west");
-        SlaService slaService = console.bean(Engine.class).backOffice().sla();
+        SlaService slaService = console.bean(Engine.class).sla();
         Actor supervisor = RegistrationCaseFixture.actor(console, "supervisor");
         retry.run(() -> slaService.extend(supervisor, west));
         CLOCK.set(Instant.parse("2026-11-30T02:00:00Z"));

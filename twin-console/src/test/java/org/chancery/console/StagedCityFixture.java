@@ -270,6 +270,6 @@ final class StagedCityFixture {
     }
 
     CityServices services() {
-        return console.bean(Engine.class).city();
+        return CityServices.of(console.bean(Engine.class));
     }
 }

@@ -31,7 +31,7 @@ abstract class WorkbenchChangesTests extends WorkbenchIT.SharedApplication {
     @Test
     void analystSeesEachChangeAndAnAuditorTheSameByItsLink() {
         Engine engine = console.bean(Engine.class);
-        WorkbenchServices workbench = engine.workbench();
+        WorkbenchServices workbench = WorkbenchServices.of(engine);
         Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
         String draft =
                 workbench.drafts().createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "2027");

@@ -21,7 +21,7 @@ abstract class WorkbenchChecksTests extends WorkbenchIT.SharedApplication {
     @Test
     void eachFindingNamesItsElementAndLeadsToIt() {
         Engine engine = console.bean(Engine.class);
-        DraftService drafts = engine.workbench().drafts();
+        DraftService drafts = engine.service(DraftService.class);
         Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
         String id = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01");
         Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);

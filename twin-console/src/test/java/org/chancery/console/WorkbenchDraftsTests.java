@@ -23,7 +23,7 @@ abstract class WorkbenchDraftsTests extends WorkbenchIT.SharedApplication {
 
     @Test
     void analystMakesAServiceAndAColleagueTakesItOver() throws Exception {
-        DraftService drafts = console.bean(Engine.class).workbench().drafts();
+        DraftService drafts = console.bean(Engine.class).service(DraftService.class);
         Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
         Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);
         page.locator("#new-name").fill("Market stall");

@@ -36,7 +36,7 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
     @Test
     void onlyChangesAreSaved() {
         Engine engine = console.bean(Engine.class);
-        drafts = engine.workbench().drafts();
+        drafts = engine.service(DraftService.class);
         analyst = RegistrationCaseFixture.actor(console, "analyst");
         id = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01");
         ModelFiles initial = files();
@@ -57,7 +57,7 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
         translate(page);
         checkReadOnlyView(console.openAs("admin", "en", ColorScheme.LIGHT, 1280, 800));
 
-        assertThat(engine.workbench().checks().check(analyst, files()))
+        assertThat(engine.service(ModelCheckService.class).check(analyst, files()))
                 .isEqualTo(new ModelCheckService.Result(List.of(), List.of()));
         String origin = page.url().substring(0, page.url().indexOf("/workbench"));
         assertThat(requests).allMatch(url -> url.startsWith(origin) || url.startsWith("data:"));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
 
     private final Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
-    private final DraftService drafts = console.bean(Engine.class).workbench().drafts();
+    private final DraftService drafts = console.bean(Engine.class).service(DraftService.class);
 
     private String draft;
 
@@ -51,7 +51,7 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
         page.locator("#run-all").click();
         assertThat(page.locator(".scenario-summary")).containsText("2 个场景中 2 个通过");
         ScenarioService.Report report =
-                console.bean(Engine.class).workbench().scenarios().run(analyst, files());
+                console.bean(Engine.class).service(ScenarioService.class).run(analyst, files());
         assertShown(page, report.reached());
 
         page.locator("#scenario-name").fill("次日");

@@ -1,5 +1,6 @@
 package org.chancery.twin;
 
+import org.chancery.engine.DeviceService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,7 +28,7 @@ import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.HouseholdService;
 import org.chancery.ledger.Leaf;
@@ -78,14 +79,14 @@ class AnchoredReadingsIT {
         leader = TwinJournalReplica.start(
                 new TwinConfig(directory.resolve("leader"), CLOCK),
                 engine.ledger().sideLedgers(),
-                engine.city().households(),
+                engine.service(HouseholdService.class),
                 () -> engine.ledgers().add(CityServices.TWIN, TwinJournal.LEDGER));
         SensorReading first = reading(DEVICES, START, 1);
         append(List.of(new TwinEvent.EntityUpserted(HOME), first));
         second = TwinJournalReplica.start(
                 new TwinConfig(directory.resolve("second"), CLOCK),
                 quorum.ledger("voter-2").sideLedgers(),
-                engine.city().households(),
+                engine.service(HouseholdService.class),
                 () -> {});
         CLOCK.set(START.plusSeconds(60));
         TwinAwait.until(
@@ -211,8 +212,8 @@ class AnchoredReadingsIT {
                 .text();
         assertThat(runVerify(own, 0)).contains(HOME.id() + " reported energy = 1834.5 for ");
 
-        HouseholdService households = engine.city().households();
-        engine.city().devices().issueKeys(actorWithRole(Role.ADMINISTRATOR, "admin"), List.of(HOME.id()), "");
+        HouseholdService households = engine.service(HouseholdService.class);
+        engine.service(DeviceService.class).issueKeys(actorWithRole(Role.ADMINISTRATOR, "admin"), List.of(HOME.id()), "");
         String erasure = households.requestErasure(
                 actorWithRole(Role.DATA_OFFICER, "one"), HOME.id(), 1, ErasureService.LegalBasis.PERSON_REQUEST);
         households.confirmErasure(actorWithRole(Role.DATA_OFFICER, "other"), erasure);

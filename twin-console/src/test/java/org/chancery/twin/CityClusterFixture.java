@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.ShardedEngine;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.LedgerNode;

@@ -1,5 +1,6 @@
 package org.chancery.twin;
 
+import org.chancery.engine.CityCaseService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.twin.ClosedLoopCityFixture.AUDITOR;
@@ -180,7 +181,7 @@ class CityFailoverIT {
     private void assertOneAlertAndConformantCase(Engine engine, String alert, String number) {
         assertThat(engine.catchUp(TIMEOUT)).isTrue();
         assertThat(alerts(engine)).extracting(Alert::id).containsExactly(alert);
-        assertThat(engine.city().alerts().history(AUDITOR, alert))
+        assertThat(engine.service(AlertService.class).history(AUDITOR, alert))
                 .extracting(AlertService.HistoryEntry::transition)
                 .containsExactly("alert-raised", "alert-case-opened");
         assertThat(cases(engine)).extracting(CityCase::number).containsExactly(number);
@@ -197,7 +198,7 @@ class CityFailoverIT {
                 .twin()
                 .journal()
                 .append(entities.stream().map(TwinEvent.EntityUpserted::new).toList()));
-        DeviceService devices = anyEngine().city().devices();
+        DeviceService devices = anyEngine().service(DeviceService.class);
         List<String> all = Stream.concat(detectors.stream(), signals.stream()).toList();
         Map<String, String> keys =
                 new HashMap<>(RETRY.call(() -> devices.issueKeys(ADMIN, List.of(FakeRoadsideGateway.NAME), "")));
@@ -286,11 +287,11 @@ class CityFailoverIT {
     }
 
     private static List<CityCase> cases(Engine engine) {
-        return RETRY.call(() -> engine.city().cityCases().cases(AUDITOR, Optional.empty()));
+        return RETRY.call(() -> engine.service(CityCaseService.class).cases(AUDITOR, Optional.empty()));
     }
 
     private static List<Alert> alerts(Engine engine) {
-        return RETRY.call(() -> engine.city().alerts().listActive(AUDITOR, Optional.empty()));
+        return RETRY.call(() -> engine.service(AlertService.class).listActive(AUDITOR, Optional.empty()));
     }
 
     private static Map<String, Object> snapshot(CityState state) {

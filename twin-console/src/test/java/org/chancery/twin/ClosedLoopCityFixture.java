@@ -1,5 +1,6 @@
 package org.chancery.twin;
 
+import org.chancery.engine.AlertService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.CityCase;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
@@ -113,7 +114,7 @@ final class ClosedLoopCityFixture implements AutoCloseable {
     }
 
     List<Alert> alerts() {
-        return engine.city().alerts().listActive(AUDITOR, Optional.empty());
+        return engine.service(AlertService.class).listActive(AUDITOR, Optional.empty());
     }
 
     /** Returns the service's open cases. */
@@ -124,7 +125,7 @@ final class ClosedLoopCityFixture implements AutoCloseable {
     }
 
     CityCaseService cityCases() {
-        return engine.city().cityCases();
+        return engine.service(CityCaseService.class);
     }
 
     TwinReadModel readModel() {

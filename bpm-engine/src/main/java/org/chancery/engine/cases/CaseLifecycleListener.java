@@ -1,5 +1,7 @@
 package org.chancery.engine.cases;
 
+import org.chancery.engine.persistence.CaseExtension;
+import java.sql.Connection;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
@@ -7,12 +9,10 @@ import java.util.Optional;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.notification.CaseNotificationListener;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.rating.RatingFollowUpHandler;
 import org.chancery.engine.sla.CaseSlaClock;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.delegate.ExecutionListener;
@@ -23,11 +23,11 @@ import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
  * Synchronises {@code CH_CASE} with the root process instance. Prevents users from starting an instance without a case,
  * which would have no applicant, permissions or audit trail.
  */
-final class CaseLifecycleListener implements ExecutionListener {
+public final class CaseLifecycleListener implements ExecutionListener {
 
     private final Clock clock;
 
-    CaseLifecycleListener(Clock clock) {
+    public CaseLifecycleListener(Clock clock) {
         this.clock = clock;
     }
 
@@ -53,7 +53,7 @@ final class CaseLifecycleListener implements ExecutionListener {
                 caseEntity.filter(found -> found.rootId().isEmpty());
         if (starting.isPresent()) {
             cases.updateRootId(starting.get().number(), instance.getProcessInstanceId());
-            CaseNotificationListener.registerForSubmission(starting.get().number(), clock);
+            CaseExtension.installed().forEach(module -> module.onCaseStarted(starting.get().number(), clock));
         } else if (caseEntity.isPresent() || ActorContext.current().isPresent()) {
             throw new EngineException.NotPermitted("case.start-by-application", Map.of());
         }
@@ -62,18 +62,13 @@ final class CaseLifecycleListener implements ExecutionListener {
     private void onEnd(CaseRepository cases, CaseEntity caseEntity, ExecutionEntity instance) {
         Status status = endStatus(caseEntity, instance);
         Instant now = clock.instant();
-        new CaseSlaClock(
-                        TransactionRunner.connection(Context.getCommandContext()),
-                        caseEntity.number(),
-                        caseEntity.rootId(),
-                        now)
-                .close();
+        Connection connection = TransactionRunner.connection(Context.getCommandContext());
+new CaseSlaClock(connection, caseEntity.number(), caseEntity.rootId(), now).close();
         cases.markEnded(caseEntity.number(), status, now);
-        CaseNotificationListener.registerForChange(caseEntity.number(), clock);
-        RatingFollowUpHandler.onCaseEnded(
-                TransactionRunner.connection(Context.getCommandContext()), caseEntity, instance);
+        CaseExtension.installed().forEach(module -> module.onCaseChanged(caseEntity.number(), clock));
+        CaseExtension.installed().forEach(module -> module.onCaseEnded(connection, caseEntity, instance));
         if (status != caseEntity.status()) {
-            new CaseEventRecorder(TransactionRunner.connection(Context.getCommandContext()), caseEntity.rootId())
+            new CaseEventRecorder(connection, caseEntity.rootId())
                     .recordStatus(status);
         }
     }
@@ -91,7 +86,7 @@ final class CaseLifecycleListener implements ExecutionListener {
      * Finds the case number of an execution, including in called processes. The business key is used only while the
      * root process is starting and not yet linked; in a called process, the model controls it.
      */
-    static Optional<String> findCaseNumber(DelegateExecution execution) {
+    public static Optional<String> findCaseNumber(DelegateExecution execution) {
         String root = ((ExecutionEntity) execution).getRootProcessInstanceId();
         CaseRepository cases = new CaseRepository(TransactionRunner.connection(Context.getCommandContext()));
         return cases.findByRoot(root)

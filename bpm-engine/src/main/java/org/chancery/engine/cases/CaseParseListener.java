@@ -7,11 +7,11 @@ import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.operaton.bpm.engine.impl.util.xml.Element;
 
 /** Adds the {@link CaseLifecycleListener} to the start and end of every process when a model is parsed. */
-final class CaseParseListener extends AbstractBpmnParseListener {
+public final class CaseParseListener extends AbstractBpmnParseListener {
 
     private final ExecutionListener listener;
 
-    CaseParseListener(ExecutionListener listener) {
+    public CaseParseListener(ExecutionListener listener) {
         this.listener = listener;
     }
 

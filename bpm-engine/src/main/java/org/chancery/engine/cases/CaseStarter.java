@@ -39,7 +39,7 @@ import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 
 /** Submits an application: validates the form, separates personal values and starts the case's process. */
-final class CaseStarter {
+public final class CaseStarter {
 
     /** Error code used when another version becomes active during a submission. */
     private static final String VERSION_REPLACED = "case.version-replaced";
@@ -58,7 +58,7 @@ final class CaseStarter {
     private final ShardContext shard;
     private final Clock clock;
 
-    CaseStarter(
+    public CaseStarter(
             TransactionRunner transactions,
             DefaultModelService models,
             ScheduledDeployer deployer,

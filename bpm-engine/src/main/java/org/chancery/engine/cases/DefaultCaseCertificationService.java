@@ -38,7 +38,7 @@ import org.operaton.bpm.engine.impl.util.ClockUtil;
  * Implements case certification. It authorises the recording of deviations for all entry points; the conformance
  * checkers decide which records count.
  */
-final class DefaultCaseCertificationService implements CaseCertificationService {
+public final class DefaultCaseCertificationService implements CaseCertificationService {
 
     private static final Set<Role> AUTHORISED = Set.of(Role.AUDITOR, Role.ADMINISTRATOR);
 
@@ -54,7 +54,7 @@ final class DefaultCaseCertificationService implements CaseCertificationService 
      * @param decryptor decrypts a leaf's private part
      * @param conformanceLookup looks up the conformance result for a case pseudonym
      */
-    DefaultCaseCertificationService(
+    public DefaultCaseCertificationService(
             TransactionRunner transactions,
             CaseAccessPolicy rights,
             Ledger ledger,

@@ -1,5 +1,12 @@
 package org.chancery.engine.cases;
 
+import org.operaton.bpm.engine.ProcessEngine;
+import org.chancery.engine.model.DefaultModelService;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.SubjectKeyStore;
+import org.chancery.engine.gate.PrivatePart;
+import java.util.function.Function;
+import org.chancery.ledger.Leaf;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +29,7 @@ import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.Receipt;
 
 /** Implements the case service. Each call checks what the actor may see and reads in one transaction. */
-final class DefaultCaseService implements CaseService {
+public final class DefaultCaseService implements CaseService {
 
     private final TransactionRunner transactions;
     private final CaseStarter starter;
@@ -34,25 +41,19 @@ final class DefaultCaseService implements CaseService {
     private final HistoricCaseReader pastViews;
     private final DecisionReevaluator reevaluator;
 
-    DefaultCaseService(
-            TransactionRunner transactions,
+    public DefaultCaseService(TransactionRunner transactions,
             CaseStarter starter,
             CaseAccessPolicy rights,
-            CaseFieldReader fields,
-            CasePositionReader position,
-            AuditTrailReader trail,
-            CaseReceiptFactory receipts,
-            HistoricCaseReader pastViews,
-            DecisionReevaluator reevaluator) {
+            ProcessEngine engine, DefaultModelService models, SubjectKeyStore keys, Ledger ledger, Function<Leaf, Optional<PrivatePart>> decryptor) {
         this.transactions = transactions;
         this.starter = starter;
         this.rights = rights;
-        this.fields = fields;
-        this.position = position;
-        this.trail = trail;
-        this.receipts = receipts;
-        this.pastViews = pastViews;
-        this.reevaluator = reevaluator;
+        this.fields = new CaseFieldReader(engine.getHistoryService(), models, keys);
+this.position = new CasePositionReader(engine, models.files());
+this.trail = new AuditTrailReader(ledger, models.files(), decryptor);
+this.receipts = new CaseReceiptFactory(ledger, models.files(), keys, decryptor);
+this.pastViews = new HistoricCaseReader(ledger, decryptor, models.files(), fields);
+this.reevaluator = new DecisionReevaluator(transactions, ledger, decryptor);
     }
 
     @Override
@@ -100,7 +101,7 @@ final class DefaultCaseService implements CaseService {
     }
 
     /** Returns the fields visible to a user who reviews the handling of a case without being involved in it. */
-    List<Field> fieldsForReviewer(Connection connection, CaseEntity caseEntity) {
+    public List<Field> fieldsForReviewer(Connection connection, CaseEntity caseEntity) {
         return fields.read(connection, caseEntity, rights.outsiderVisibility(caseEntity)).stream()
                 .filter(field -> field.state() == Field.State.SHOWN)
                 .toList();

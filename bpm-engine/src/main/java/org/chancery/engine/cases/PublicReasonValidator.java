@@ -38,12 +38,12 @@ public final class PublicReasonValidator {
 
     private final SubjectKeyStore keys;
 
-    PublicReasonValidator(SubjectKeyStore keys) {
+    public PublicReasonValidator(SubjectKeyStore keys) {
         this.keys = keys;
     }
 
     /** Validates a reason against a case and returns the text to record. */
-    String validate(Connection connection, CaseEntity caseEntity, String entered) {
+    public String validate(Connection connection, CaseEntity caseEntity, String entered) {
         String reason = validateFormat(entered);
         String normalized = normalize(reason);
         List<String> values = new ArrayList<>(List.of(caseEntity.title(), caseEntity.number()));
@@ -66,7 +66,7 @@ public final class PublicReasonValidator {
     }
 
     /** Validates a release reason, which may cite laws by year and number or by date. */
-    static String validateReleaseReason(String entered) {
+    public static String validateReleaseReason(String entered) {
         return validateFormat(entered, reason -> CITATION.matcher(reason).replaceAll("law"));
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.engine.cases;
 
+import org.chancery.engine.persistence.CaseExtension;
 import java.sql.Connection;
 import java.time.Clock;
 import java.time.Instant;
@@ -13,7 +14,6 @@ import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.notification.CaseNotificationListener;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseRepository;
@@ -110,7 +110,7 @@ final class ServiceTaskContext implements ServiceTaskHandler.Context {
     public void setStatus(CaseService.Status status) {
         new CaseRepository(connection).updateStatus(caseNumber(), status);
         transitions().recordStatus(status);
-        CaseNotificationListener.registerForChange(caseNumber(), clock);
+        CaseExtension.installed().forEach(module -> module.onCaseChanged(caseNumber(), clock));
     }
 
     @Override
@@ -129,7 +129,7 @@ final class ServiceTaskContext implements ServiceTaskHandler.Context {
 
     private CaseSlaClock caseClock() {
         String number = caseNumber();
-        CaseNotificationListener.registerForChange(number, clock);
+        CaseExtension.installed().forEach(module -> module.onCaseChanged(number, clock));
         return new CaseSlaClock(connection, number, ((ExecutionEntity) execution).getRootProcessInstanceId(), now());
     }
 

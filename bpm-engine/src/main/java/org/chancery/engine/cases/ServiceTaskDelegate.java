@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Lets a model call a handler as {@code ${name}} from a service task or an execution listener. */
-final class ServiceTaskDelegate implements JavaDelegate, ExecutionListener {
+public final class ServiceTaskDelegate implements JavaDelegate, ExecutionListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceTaskDelegate.class);
 
@@ -31,7 +31,7 @@ final class ServiceTaskDelegate implements JavaDelegate, ExecutionListener {
     private final Optional<BusinessCalendar> calendar;
 
     /** @param handlerResolver resolves the handler, which may depend on the calling execution */
-    ServiceTaskDelegate(
+    public ServiceTaskDelegate(
             Function<DelegateExecution, ServiceTaskHandler> handlerResolver,
             SubjectKeyStore keys,
             ShardContext shard,

@@ -1,5 +1,14 @@
 package org.chancery.engine.cluster;
 
+import org.chancery.engine.command.ServiceRegistry;
+import org.chancery.engine.command.ServiceCall;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import java.lang.reflect.Type;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -23,83 +32,75 @@ import org.chancery.engine.identity.RequestTraceContext;
 /** Encodes commands and responses as JSON, for nodes on the same or adjacent releases. */
 final class CommandCodec {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = new ObjectMapper().registerModules(new Jdk8Module(), new JavaTimeModule())
+.setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE) // a record is its components only
+.disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
+
     private static final String INSTANT = "$instant";
 
     private CommandCodec() {}
 
-    /** A forwarded command, with the id that its record will have and the trace that it belongs to. */
-    record Request(UUID id, EngineCommand command, Optional<String> trace) {
-
-        Request(UUID id, EngineCommand command) {
-            this(id, command, RequestTraceContext.current());
-        }
-    }
+    /**
+ * A forwarded command.
+ *
+ * @param id the id that its record will have
+ * @param term the term of the latest record known to the sender
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+record Request(UUID id, long term, String command, List<JsonNode> arguments, Optional<String> trace) {}
 
     /**
      * The result of a command.
      *
      * @param size the ledger size that the result is based on
      */
-    record Response(String result, long size) {}
+    record Response(Object result, long size) {}
 
-    /** @param term the term of the latest record known to the sender */
-    static byte[] encode(Request request, long term) {
-        ObjectNode text = JSON.createObjectNode().put("term", term);
-        text.put("id", request.id().toString());
-        text.put("act", request.command().getClass().getSimpleName());
-        text.set("with", JSON.valueToTree(request.command()));
-        request.trace().ifPresent(trace -> text.put("trace", trace));
-        return toBytes(text);
-    }
+    static byte[] encode(UUID id, ServiceCall call, long term) {
+List<JsonNode> arguments = call.arguments().stream().<JsonNode>map(JSON::valueToTree).toList();
+return toBytes(new Request(id, term, call.command().orElseThrow().value(), arguments, RequestTraceContext.current()));
+}
 
-    static Request decodeRequest(byte[] text) {
-        try {
-            JsonNode json = JSON.readTree(text);
-            String name = json.path("act").asText();
-            Class<?> command = Arrays.stream(EngineCommand.class.getPermittedSubclasses())
-                    .filter(known -> known.getSimpleName().equals(name))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException(
-                            "this node does not support the command '" + name + "': the nodes run different versions"));
-            return new Request(
-                    UUID.fromString(json.path("id").asText()),
-                    (EngineCommand) JSON.treeToValue(json.path("with"), command),
-                    Optional.ofNullable(json.path("trace").textValue()));
-        } catch (IOException e) {
-            throw new IllegalArgumentException("cannot decode a forwarded command", e);
-        }
-    }
+static Request decodeRequest(byte[] text) {
+try { return JSON.readValue(text, Request.class); } catch (IOException e) { throw new IllegalArgumentException("cannot decode a forwarded command", e); }
+}
 
-    static byte[] encode(Response response) {
-        return toBytes(JSON.createObjectNode().put("told", response.result()).put("size", response.size()));
-    }
+/** @throws EngineException.NotPermitted if this node has no such command */
+static ServiceCall decodeCall(Request request, ServiceRegistry registry) {
+ServiceRegistry.RegisteredCommand command = registry.commands().get(request.command());
+if (command == null || command.method().getParameterCount() != request.arguments().size()) { throw new EngineException.NotPermitted("nodes.other-release", Map.of()); }
+Type[] types = command.method().getGenericParameterTypes();
+Object[] arguments = new Object[types.length];
+Arrays.setAll(arguments, index -> decodeValue(request.arguments().get(index), types[index]));
+return new ServiceCall(command.service(), command.method(), Arrays.asList(arguments));
+}
+
+private static Object decodeValue(JsonNode value, Type type) {
+try { return type == void.class ? null : JSON.treeToValue(value, JSON.constructType(type));
+} catch (JsonProcessingException e) {
+// omit the cause: its message quotes the value, which may be personal data
+throw new IllegalArgumentException("a forwarded value is not a valid " + type.getTypeName());
+}
+}
+
+static byte[] encode(Response response) { return toBytes(response); }
 
     static byte[] encode(EngineException error) {
         ObjectNode text = JSON.createObjectNode();
-        text.put("refused", error.getClass().getSimpleName());
+        text.put("error", error.getClass().getSimpleName());
         text.put("code", error.code());
         text.set("details", JSON.valueToTree(toJsonValue(error.details())));
         return toBytes(text);
     }
 
-    /** Returns the latest term that the sender of a request knew. */
-    static long decodeTerm(byte[] request) {
-        try {
-            return JSON.readTree(request).required("term").asLong();
-        } catch (IOException e) {
-            throw new IllegalArgumentException("cannot decode a forwarded command", e);
-        }
-    }
-
     /** @throws EngineException if the response is an error */
-    static Response decodeResponse(byte[] text) {
+    static Response decodeResponse(byte[] text, Type resultType) {
         try {
             JsonNode json = JSON.readTree(text);
-            if (json.has("refused")) {
+            if (json.has("error")) {
                 throw decodeError(json);
             }
-            return new Response(json.path("told").asText(), json.path("size").asLong());
+            return new Response(decodeValue(json.path("result"), resultType), json.path("size").asLong());
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot decode the response from another node", e);
         }
@@ -110,7 +111,7 @@ final class CommandCodec {
         String code = json.path("code").asText();
         Map<String, Object> details =
                 (Map<String, Object>) fromJsonValue(JSON.treeToValue(json.path("details"), Map.class));
-        return switch (json.path("refused").asText()) {
+        return switch (json.path("error").asText()) {
             case "NoQuorum" -> new EngineException.NoQuorum(null);
             case "NotCurrent" -> new EngineException.NotCurrent(null);
             case "DiskFull" -> new EngineException.DiskFull(null);
@@ -194,9 +195,9 @@ final class CommandCodec {
         };
     }
 
-    private static byte[] toBytes(JsonNode text) {
+    private static byte[] toBytes(Object message) {
         try {
-            return JSON.writeValueAsBytes(text);
+            return JSON.writeValueAsBytes(message);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("cannot encode a command", e);
         }

@@ -1,5 +1,10 @@
 package org.chancery.engine.cluster;
 
+import org.chancery.engine.command.ServiceCall;
+import java.util.function.Supplier;
+import org.chancery.engine.RecordId;
+import org.chancery.engine.command.ServiceInvoker;
+import org.chancery.engine.command.ServiceRegistry;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,14 +30,16 @@ final class IdempotentCommandExecutor {
 
     private static final Logger LOG = LoggerFactory.getLogger(IdempotentCommandExecutor.class);
 
-    private final EngineServices services;
+    private final ServiceRegistry registry;
+private final ServiceInvoker next;
     private final Ledger ledger;
     private final BooleanSupplier open;
-    private final Map<UUID, CompletableFuture<String>> inFlight = new ConcurrentHashMap<>();
+    private final Map<UUID, CompletableFuture<Object>> inFlight = new ConcurrentHashMap<>();
 
     /** @param open whether this node can currently write */
-    IdempotentCommandExecutor(EngineServices services, Ledger ledger, BooleanSupplier open) {
-        this.services = services;
+    IdempotentCommandExecutor(ServiceRegistry registry, ServiceInvoker next, Ledger ledger, BooleanSupplier open) {
+        this.registry = registry;
+this.next = next;
         this.ledger = ledger;
         this.open = open;
     }
@@ -41,9 +48,9 @@ final class IdempotentCommandExecutor {
      * @param firstAttempt true if the command cannot have been sent before; forwarded commands may arrive late or twice
      * @throws EngineException.NotCurrent if this node is not yet or no longer the leader; this call changed nothing
      */
-    String execute(CommandCodec.Request request, boolean firstAttempt) {
-        CompletableFuture<String> attempt = new CompletableFuture<>();
-        CompletableFuture<String> existing = inFlight.putIfAbsent(request.id(), attempt);
+    Object execute(UUID id, Supplier<ServiceCall> command, boolean firstAttempt) {
+        CompletableFuture<Object> attempt = new CompletableFuture<>();
+        CompletableFuture<Object> existing = inFlight.putIfAbsent(id, attempt);
         if (existing != null) {
             return awaitFirstAttempt(existing);
         }
@@ -51,26 +58,32 @@ final class IdempotentCommandExecutor {
             if (!open.getAsBoolean()) {
                 throw notWritable();
             }
-            String outcome = !firstAttempt && isRecorded(request)
-                    ? request.command().previousResult(services, request.id())
-                    : CommandIdContext.runWith(
-                            request.id(), () -> request.command().execute(services));
-            if (!sawCurrentState(request)) {
+            Object outcome = !firstAttempt && isRecorded(id) ? previousResult(id, command) : CommandIdContext.runWith(id, () -> next.invoke(command.get()));
+            if (!sawCurrentState(id)) {
                 throw new EngineException.NotCurrent(null);
             }
             attempt.complete(outcome);
             return outcome;
         } catch (RuntimeException e) {
-            RuntimeException outcome = classifyFailure(request, e);
+            RuntimeException outcome = classifyFailure(id, e);
             attempt.completeExceptionally(outcome);
             throw outcome;
         } catch (Error e) {
             attempt.completeExceptionally(e);
             throw e;
         } finally {
-            inFlight.remove(request.id(), attempt);
+            inFlight.remove(id, attempt);
         }
     }
+
+/** Returns the result of a committed command. Never rejects it, because a rejection means that nothing changed. */
+private Object previousResult(UUID id, Supplier<ServiceCall> command) {
+try {
+Optional<ServiceCall> retry = command.get().retryCall();
+return retry.isPresent() ? next.invoke(retry.get()) : RecordId.format(id);
+} catch (RuntimeException e) { throw new EngineException.UnknownOutcome(id, e); }
+}
+
 
     private EngineException notWritable() {
         return isDiskFull() ? new EngineException.DiskFull(null) : new EngineException.NotCurrent(null);
@@ -85,27 +98,27 @@ final class IdempotentCommandExecutor {
      * Chooses the error to report. A stopping node can fail at any point, and a node that lost its database may already
      * have executed the command.
      */
-    private RuntimeException classifyFailure(CommandCodec.Request request, RuntimeException failure) {
-        EngineException unknown = new EngineException.UnknownOutcome(request.id(), failure);
+    private RuntimeException classifyFailure(UUID id, RuntimeException failure) {
+        EngineException unknown = new EngineException.UnknownOutcome(id, failure);
         try {
             return switch (failure) {
                 case EngineException.NotCurrent notCurrent ->
-                    notCurrent.isDatabaseUnavailable() || isRecorded(request) ? unknown : notCurrent;
-                case EngineException.NoQuorum noQuorum -> isRecorded(request) ? unknown : noQuorum;
+                    notCurrent.isDatabaseUnavailable() || isRecorded(id) ? unknown : notCurrent;
+                case EngineException.NoQuorum noQuorum -> isRecorded(id) ? unknown : noQuorum;
                 case EngineException.UnknownOutcome unknownOutcome -> unknownOutcome;
                 case EngineException.DiskFull full -> full;
-                case EngineException.Failed failed -> isLeader() && !isRecorded(request) ? failed : unknown;
+                case EngineException.Failed failed -> isLeader() && !isRecorded(id) ? failed : unknown;
                 case EngineException rejection ->
-                    sawCurrentState(request) ? rejection : new EngineException.NotCurrent(null);
-                default -> isLeader() && !isRecorded(request) ? failure : unknown;
+                    sawCurrentState(id) ? rejection : new EngineException.NotCurrent(null);
+                default -> isLeader() && !isRecorded(id) ? failure : unknown;
             };
         } catch (RuntimeException stopped) {
             return unknown;
         }
     }
 
-    private boolean isRecorded(CommandCodec.Request request) {
-        return ledger.find(request.id()).isPresent();
+    private boolean isRecorded(UUID id) {
+        return ledger.find(id).isPresent();
     }
 
     /** Returns a command's record, if this node can find it. */
@@ -121,8 +134,8 @@ final class IdempotentCommandExecutor {
      * Checks for stale reads. A command without a record involved no quorum, so it may have run on a partitioned
      * leader.
      */
-    private boolean sawCurrentState(CommandCodec.Request request) {
-        return isRecorded(request)
+    private boolean sawCurrentState(UUID id) {
+        return isRecorded(id)
                 || ledger.messaging().map(ClusterMessaging::confirmLeadership).orElse(true);
     }
 
@@ -131,17 +144,14 @@ final class IdempotentCommandExecutor {
         return open.getAsBoolean() && ledger.writableTerm().isPresent();
     }
 
-    /** Returns the ledger size after a command. On failure the outcome is unknown until the next leader reports it. */
-    private long sizeAfter(CommandCodec.Request request) {
-        try {
-            return ledger.head().size();
-        } catch (RuntimeException stopped) {
-            throw new EngineException.UnknownOutcome(request.id(), stopped);
-        }
-    }
+/** Encodes a command's result. On failure the outcome is unknown until the next leader reports it. */
+private byte[] encodeResult(UUID id, Object result) {
+try { return CommandCodec.encode(new CommandCodec.Response(result, ledger.head().size())); } catch (RuntimeException stopped) { throw new EngineException.UnknownOutcome(id, stopped); }
+}
+
 
     /** Makes a retry wait for the running attempt; two transactions with one id would be treated as one. */
-    private static String awaitFirstAttempt(CompletableFuture<String> existing) {
+    private static Object awaitFirstAttempt(CompletableFuture<Object> existing) {
         try {
             return existing.join();
         } catch (CompletionException e) {
@@ -161,12 +171,11 @@ final class IdempotentCommandExecutor {
      */
     byte[] handleRequest(byte[] payload) {
         try {
-            if (CommandCodec.decodeTerm(payload) < ledger.writableTerm().orElse(Long.MAX_VALUE)) {
-                throw notWritable();
-            }
             CommandCodec.Request request = CommandCodec.decodeRequest(payload);
-            String outcome = RequestTraceContext.runWith(request.trace(), () -> execute(request, false));
-            return CommandCodec.encode(new CommandCodec.Response(outcome, sizeAfter(request)));
+if (request.term() < ledger.writableTerm().orElse(Long.MAX_VALUE)) { throw notWritable(); }
+Supplier<ServiceCall> command = () -> CommandCodec.decodeCall(request, registry);
+Object outcome = RequestTraceContext.runWith(request.trace(), () -> execute(request.id(), command, false));
+return encodeResult(request.id(), outcome);
         } catch (EngineException rejection) {
             if (rejection instanceof EngineException.Failed) {
                 LOG.warn("A forwarded command failed", rejection);

@@ -1,5 +1,11 @@
 package org.chancery.engine.cluster;
 
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.Command;
+import java.util.function.BooleanSupplier;
+import org.chancery.engine.command.ServiceInvoker;
+import org.chancery.engine.command.ServiceRegistry;
+import org.chancery.ledger.Ledger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -15,12 +21,12 @@ import org.slf4j.LoggerFactory;
  * Forwards commands to the leader. If the leader fails or loses leadership, the command is retried on the next leader,
  * which deduplicates it by id. The caller only notices a delay.
  */
-final class LeaderForwarder {
+public final class LeaderForwarder implements ServiceInvoker {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderForwarder.class);
 
     /** The messaging topic for forwarded commands. */
-    static final String TOPIC = "act";
+    private static final String TOPIC = "command";
 
     /** Covers a failover: an election and opening the new leader's gate take about three seconds. */
     static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
@@ -38,13 +44,38 @@ final class LeaderForwarder {
 
     private final ClusterMessaging members;
     private final IdempotentCommandExecutor executor;
-    private final ClusteredServices.Replay replay;
+    private final ServiceInvoker next;
+private final Replay replay;
 
-    LeaderForwarder(ClusterMessaging members, IdempotentCommandExecutor executor, ClusteredServices.Replay replay) {
-        this.members = members;
-        this.executor = executor;
-        this.replay = replay;
-    }
+/** The progress of applying the ledger to this node's state. */
+public interface Replay {
+
+/** Returns whether replay has stopped permanently. */
+boolean hasDiverged();
+
+/** Waits until the given number of leaves is applied; returns false on timeout. */
+boolean await(long size);
+}
+
+/**
+ * Also registers this node to execute forwarded commands while it is the leader.
+ *
+ * @param next executes calls on this node
+ * @param open whether this node can currently write
+ */
+public LeaderForwarder(ServiceRegistry registry, ServiceInvoker next, Ledger ledger, ClusterMessaging members, BooleanSupplier open, Replay replay) {
+this.members = members;
+this.executor = new IdempotentCommandExecutor(registry, next, ledger, open);
+this.next = next;
+this.replay = replay;
+members.registerHandler(TOPIC, executor::handleRequest);
+}
+
+@Override
+public Object invoke(ServiceCall call) {
+Optional<Command> command = call.command();
+return command.isPresent() ? execute(call, command.get()) : next.invoke(call);
+}
 
     /**
      * Executes a command on the leader. Its changes are readable on this node when this returns.
@@ -53,13 +84,13 @@ final class LeaderForwarder {
      *     visible on this node, where a caller would miss them and repeat the command
      * @throws EngineException for any other rejection; nothing was changed
      */
-    String execute(EngineCommand command) {
-        if (command.requiresLocalVisibility() && replay.hasDiverged()) {
+    private Object execute(ServiceCall call, Command command) {
+        if (command.readYourWrites() && replay.hasDiverged()) {
             throw new EngineException.Diverged(null);
         }
         UUID id = UUID.randomUUID();
-        CommandCodec.Response response = sendWithRetry(new CommandCodec.Request(id, command));
-        if (!replay.await(response.size()) && command.requiresLocalVisibility()) {
+        CommandCodec.Response response = sendWithRetry(id, call);
+        if (!replay.await(response.size()) && command.readYourWrites()) {
             throw new EngineException.UnknownOutcome(id, null);
         }
         if (response.size() > LOCAL_COMMIT) {
@@ -68,14 +99,13 @@ final class LeaderForwarder {
         return response.result();
     }
 
-    private CommandCodec.Response sendWithRetry(CommandCodec.Request request) {
-        UUID id = request.id();
+    private CommandCodec.Response sendWithRetry(UUID id, ServiceCall call) {
         long started = System.nanoTime();
         long deadline = started + RETRY_TIMEOUT.toNanos();
         boolean outcomeUnknown = false;
         for (boolean retry = false; ; retry = true) {
             try {
-                return sendOnce(request, !retry);
+                return sendOnce(id, call, !retry);
             } catch (NoResponseException e) {
                 if (!outcomeUnknown) {
                     LOG.info("{}; retrying on the current leader", e.getMessage());
@@ -106,20 +136,22 @@ final class LeaderForwarder {
         }
     }
 
-    private CommandCodec.Response sendOnce(CommandCodec.Request request, boolean firstAttempt) {
+    private CommandCodec.Response sendOnce(UUID id, ServiceCall call, boolean firstAttempt) {
         Optional<String> leader = members.leader();
         if (leader.isEmpty()) {
             throw executor.isDiskFull() ? new EngineException.DiskFull(null) : new EngineException.NoQuorum(null);
         }
         if (leader.get().equals(members.self())) {
-            return new CommandCodec.Response(executor.execute(request, firstAttempt), LOCAL_COMMIT);
+            return new CommandCodec.Response(executor.execute(id, () -> call, firstAttempt), LOCAL_COMMIT);
         }
-        return CommandCodec.decodeResponse(send(leader.get(), request));
+        byte[] response = send(leader.get(), id, call);
+try { return CommandCodec.decodeResponse(response, call.method().getGenericReturnType());
+} catch (IllegalArgumentException unreadable) { throw new EngineException.UnknownOutcome(id, unreadable); }
     }
 
-    private byte[] send(String leader, CommandCodec.Request request) {
+    private byte[] send(String leader, UUID id, ServiceCall call) {
         try {
-            return members.request(leader, TOPIC, CommandCodec.encode(request, executor.latestTerm()), REQUEST_TIMEOUT);
+            return members.request(leader, TOPIC, CommandCodec.encode(id, call, executor.latestTerm()), REQUEST_TIMEOUT);
         } catch (LedgerException e) {
             throw new NoResponseException(leader, e);
         }

@@ -1,5 +1,6 @@
 package org.chancery.engine.cluster;
 
+import org.chancery.engine.Command;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RowRestoration;
@@ -12,8 +13,10 @@ public interface RestorationService {
      *
      * @throws EngineException.NotPermitted for other users; nothing is recorded
      */
+    @Command("restorations.record-by-administrator")
     void recordByAdministrator(Actor administrator, RowRestoration restoration);
 
     /** Records a restoration that the node's operator ran from the command line, without signing in. */
+    @Command("restorations.record-by-operator")
     void recordByOperator(RowRestoration restoration);
 }

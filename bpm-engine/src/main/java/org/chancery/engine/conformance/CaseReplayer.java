@@ -1,5 +1,7 @@
 package org.chancery.engine.conformance;
 
+import java.util.ServiceLoader;
+import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +23,6 @@ final class CaseReplayer {
             "attachment-withdrawn",
             "status",
             "twin-read",
-            "rated",
-            "rating-settled",
             "alert-case-opened",
             "incident",
             "incident-resolved",
@@ -32,6 +32,10 @@ final class CaseReplayer {
             "message-received",
             "message-delivered",
             "message-returned");
+
+/** The same, as declared by the modules that this witness has installed. */
+static final Set<String> MODULE_TRANSITIONS = ServiceLoader.load(ConformanceExtension.class, CaseReplayer.class.getClassLoader()).stream().flatMap(module -> module.get().nonFlowTransitions().stream()).collect(Collectors.toUnmodifiableSet());
+
 
     private final VerifiedModelCache models;
     private final FeelEvaluator feel;
@@ -168,7 +172,7 @@ final class CaseReplayer {
             default -> {
                 if (InterventionChecker.ADMIN_TRANSITIONS.contains(step.type())) {
                     InterventionChecker.requireRole(step, recordState, findings);
-                } else if (!NON_FLOW_TRANSITIONS.contains(step.type())) {
+                } else if (!NON_FLOW_TRANSITIONS.contains(step.type()) && !MODULE_TRANSITIONS.contains(step.type())) {
                     findings.addUnchecked(step, step.element(), "element-kind", Set.of(step.type()));
                 }
             }

@@ -1,8 +1,9 @@
 package org.chancery.engine.documents;
 
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.RatingService;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.model.DeploymentResourceCache;
@@ -26,7 +27,7 @@ record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files
         if (declared != null) {
             return declared;
         }
-        if (task.service().equals(RatingService.FOLLOW_UP)) {
+        if (EngineModules.collect(EngineModule::followUpProcesses).contains(task.service())) {
             return true; // a follow-up has no application form to compare with
         }
         List<String> personal = fields(

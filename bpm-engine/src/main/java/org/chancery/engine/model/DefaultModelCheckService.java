@@ -1,5 +1,7 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -32,7 +34,7 @@ public final class DefaultModelCheckService implements ModelCheckService {
         this.authorizer = authorizer;
         // Without a calendar there are no legal clocks, so the public service rules do not apply.
         this.releaseRules =
-                config.businessCalendar().isPresent() ? List.of(new PublicServiceRule(config.services())) : List.of();
+                config.businessCalendar().isPresent() ? List.of(new PublicServiceRule(config.services(), EngineModules.collect(EngineModule::followUpProcesses))) : List.of();
     }
 
     @Override

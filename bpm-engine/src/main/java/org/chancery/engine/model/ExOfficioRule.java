@@ -1,10 +1,11 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.RatingService;
 import org.w3c.dom.Element;
 
 /**
@@ -24,7 +25,7 @@ final class ExOfficioRule implements ModelRule {
     }
 
     private static boolean hasApplicant(Element element) {
-        return BpmnDom.is(element, "process") && element.getAttribute("id").equals(RatingService.FOLLOW_UP)
+        return BpmnDom.is(element, "process") && EngineModules.collect(EngineModule::followUpProcesses).contains(element.getAttribute("id"))
                 || BpmnDom.is(element, "startEvent")
                         && FormReference.of(element).isPresent()
                 || BpmnDom.extension(element, "assignee")

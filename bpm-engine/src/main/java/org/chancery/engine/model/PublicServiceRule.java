@@ -10,22 +10,24 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.RatingService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler.Effects;
 import org.w3c.dom.Element;
 
 /**
  * Checks the obligations of a public service, meaning a process with a start form: both legal clocks, a public status,
- * a rating, and human review of every rejection (个人信息保护法 Art 24; GDPR Art 22).
+ * a reachable end, and human review of every rejection (个人信息保护法 Art 24; GDPR Art 22).
  */
 final class PublicServiceRule implements ModelRule {
 
     private static final Set<Status> IN_PROGRESS = Set.of(Status.OPEN, Status.SUPPLEMENT_ASKED);
 
     private final Map<String, Effects> handlerEffects = new HashMap<>();
+private final List<String> followUps;
 
-    PublicServiceRule(List<ServiceBundle> bundles) {
+    /** @param followUps the keys of the processes that modules may start once a case has ended */
+PublicServiceRule(List<ServiceBundle> bundles, List<String> followUps) {
+this.followUps = followUps;
         bundles.forEach(
                 service -> service.handlers().forEach((name, handler) -> handlerEffects.put(name, handler.effects())));
     }
@@ -50,13 +52,12 @@ final class PublicServiceRule implements ModelRule {
                         .map(TemplateHandler::effects)
                         .stream(),
                 calledHandlers(element).flatMap(name -> Stream.ofNullable(handlerEffects.get(name))));
-        boolean hasFollowUp = processes.containsKey(RatingService.FOLLOW_UP)
-                || files.isDeployed().test(RatingService.FOLLOW_UP);
+        List<String> missingFollowUps = followUps.stream().filter(key -> !processes.containsKey(key) && !files.isDeployed().test(key)).toList();
         ReachabilityGraph.Budget budget = new ReachabilityGraph.Budget();
         Function<Element, Stream<Violation>> violations = process -> {
             try {
                 return new ServiceCheck(process, new ReachabilityGraph(process, processes, budget), effects)
-                        .violations(hasFollowUp).stream();
+                        .violations(missingFollowUps).stream();
             } catch (ReachabilityGraph.BudgetExceededException unknown) {
                 return Stream.of(new Violation(process, "service.too-intricate"));
             }
@@ -67,16 +68,19 @@ final class PublicServiceRule implements ModelRule {
                 .flatMap(violations)
                 .distinct()
                 .map(violation -> ModelRule.finding(
-                        file.apply(violation.element()), violation.element(), violation.code(), Map.of()));
+                        file.apply(violation.element()), violation.element(), violation.code(), violation.details()));
     }
 
-    private record Violation(Element element, String code) {}
+    private record Violation(Element element, String code, Map<String, Object> details) {
+
+Violation(Element element, String code) { this(element, code, Map.of()); }
+}
 
     private record ServiceCheck(Element process, ReachabilityGraph graph, Function<Element, Stream<Effects>> effects) {
 
-        List<Violation> violations(boolean hasFollowUp) {
+        List<Violation> violations(List<String> missingFollowUps) {
             Set<Element> all = graph.reachableFrom(graph.starts(), element -> false);
-            return Stream.of(checkClocks(all), checkStatuses(), checkRating(all, hasFollowUp), checkRejections(all))
+            return Stream.of(checkClocks(all), checkStatuses(), checkEnd(all, missingFollowUps), checkRejections(all))
                     .flatMap(Function.identity())
                     .toList();
         }
@@ -97,13 +101,13 @@ final class PublicServiceRule implements ModelRule {
                     .map(end -> new Violation(end, "service.no-status"));
         }
 
-        /** The engine offers a rating when a case ends, and passes a poor one to the follow-up process. */
-        private Stream<Violation> checkRating(Set<Element> all, boolean hasFollowUp) {
+        
+        private Stream<Violation> checkEnd(Set<Element> all, List<String> missingFollowUps) {
             if (all.stream()
                     .noneMatch(element -> BpmnDom.is(element, "endEvent") && element.getParentNode() == process)) {
-                return Stream.of(new Violation(process, "service.never-rated"));
+                return Stream.of(new Violation(process, "service.never-ends"));
             }
-            return hasFollowUp ? Stream.empty() : Stream.of(new Violation(process, "service.no-follow-up"));
+            return missingFollowUps.stream().map(key -> new Violation(process, "service.no-follow-up", Map.of("process", key)));
         }
 
         /** A department's task must lie between an automatic trigger and the rejection, or be reachable afterwards. */

@@ -13,7 +13,6 @@ import org.chancery.engine.notification.NotificationRepository.NotifiedState;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 import org.operaton.bpm.engine.impl.interceptor.CommandContextListener;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
@@ -22,20 +21,8 @@ import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
  * Creates a case's notification at the end of a transaction. However often the status and dates changed, the applicant
  * gets one notification of the final state, and only if it differs from the previous one.
  */
-public record CaseNotificationListener(String caseNumber, boolean submitted, InstantSource clock)
+record CaseNotificationListener(String caseNumber, boolean submitted, InstantSource clock)
         implements CommandContextListener {
-
-    /** Registers a listener for the transaction that starts this case. */
-    public static void registerForSubmission(String caseNumber, InstantSource clock) {
-        Context.getCommandContext()
-                .registerCommandContextListener(new CaseNotificationListener(caseNumber, true, clock));
-    }
-
-    /** Registers a listener for a transaction that may change the public state of this case. */
-    public static void registerForChange(String caseNumber, InstantSource clock) {
-        Context.getCommandContext()
-                .registerCommandContextListener(new CaseNotificationListener(caseNumber, false, clock));
-    }
 
     @Override
     public void onCommandContextClose(CommandContext context) {

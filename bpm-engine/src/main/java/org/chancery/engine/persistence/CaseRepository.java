@@ -177,10 +177,10 @@ public final class CaseRepository {
                 .isEmpty();
     }
 
-    /** Returns whether the case is a rating follow-up and the user is among those who were rated. */
-    public boolean isRecused(CaseEntity caseEntity, Actor actor) {
-        return new RecusalPolicy(connection).isRecused(caseEntity, actor.personId(), actor.groups());
-    }
+    /** Returns the error code with which a module {@linkplain CaseExtension#vetoAccess vetoes} the user's access. */
+public Optional<String> findAccessVeto(CaseEntity caseEntity, Actor actor) {
+return CaseExtension.installed().stream().flatMap(module -> module.vetoAccess(connection, caseEntity, actor).stream()).findFirst();
+}
 
     private List<CaseEntity> page(String condition, List<Object> values, String query, int offset, int limit) {
         String filter = "";

@@ -1,7 +1,7 @@
 package org.chancery.engine.persistence;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.command.ServiceInvoker;
 import java.sql.SQLException;
 import org.chancery.engine.EngineException;
 import org.operaton.bpm.engine.ProcessEngineException;
@@ -10,31 +10,12 @@ import org.operaton.bpm.engine.ProcessEngineException;
  * Translates a service's infrastructure exceptions into engine exceptions. Messages from the driver, MyBatis and the
  * process engine quote statements and their values, and are of no use to the caller.
  */
-public final class ExceptionTranslator {
+public record ExceptionTranslator(ServiceInvoker next) implements ServiceInvoker {
 
-    private ExceptionTranslator() {}
-
-    /**
-     * Wraps a service so that process engine and database errors become {@link EngineException}. Others pass through.
-     */
-    public static <T> T wrap(Class<T> serviceType, T delegate) {
-        return serviceType.cast(Proxy.newProxyInstance(
-                serviceType.getClassLoader(), new Class<?>[] {serviceType}, (proxy, method, args) -> {
-                    try {
-                        return method.invoke(delegate, args);
-                    } catch (InvocationTargetException e) {
-                        throw translate(e.getCause());
-                    }
-                }));
-    }
-
-    private static Throwable translate(Throwable thrown) {
-        return thrown instanceof RuntimeException failure
-                        && !(thrown instanceof EngineException)
-                        && isInfrastructureError(failure)
-                ? TransactionRunner.translate(failure)
-                : thrown;
-    }
+@Override
+public Object invoke(ServiceCall call) {
+try { return next.invoke(call); } catch (EngineException e) { throw e; } catch (RuntimeException e) { throw isInfrastructureError(e) ? TransactionRunner.translate(e) : e; }
+}
 
     private static boolean isInfrastructureError(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {

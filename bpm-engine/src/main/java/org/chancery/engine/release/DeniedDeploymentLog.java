@@ -1,7 +1,6 @@
 package org.chancery.engine.release;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
+import org.chancery.engine.command.ServiceInvoker;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +48,10 @@ public final class DeniedDeploymentLog {
             "enactment.same-person",
             ReleaseOnlyDeploymentGuard.ERROR_CODE);
 
+/** The monitored commands. The first argument of each is the actor. */
+private static final Map<String, EntryPoint> ENTRY_POINTS = Map.of("models.deploy", EntryPoint.DEPLOYMENT, "drafts.create", EntryPoint.IMPORT, "releases.propose", EntryPoint.PROPOSAL, "releases.approve", EntryPoint.APPROVAL);
+
+
     private final TransactionRunner transactions;
     private final Ledger ledger;
     private final InstantSource clock;
@@ -59,26 +62,15 @@ public final class DeniedDeploymentLog {
         this.clock = clock;
     }
 
-    /**
-     * Wraps a service so that its denials are recorded.
-     *
-     * @param entryPoints entry point by name of each monitored method, whose first parameter must be the actor
-     */
-    public <T> T recordingDenials(Class<T> serviceType, T delegate, Map<String, EntryPoint> entryPoints) {
-        return serviceType.cast(Proxy.newProxyInstance(
-                serviceType.getClassLoader(), new Class<?>[] {serviceType}, (proxy, method, args) -> {
-                    try {
-                        return method.invoke(delegate, args);
-                    } catch (InvocationTargetException e) {
-                        if (entryPoints.containsKey(method.getName())
-                                && e.getCause() instanceof NotPermitted rejection
-                                && AUTHORIZATION_ERRORS.contains(rejection.code())) {
-                            recordSeparately((Actor) args[0], entryPoints.get(method.getName()));
-                        }
-                        throw e.getCause();
-                    }
-                }));
-    }
+/** Returns the interceptor that records denials of the monitored commands. */
+public ServiceInvoker interceptor(ServiceInvoker next) {
+return call -> { try { return next.invoke(call); } catch (NotPermitted denial) {
+if (AUTHORIZATION_ERRORS.contains(denial.code())) {
+call.command().map(command -> ENTRY_POINTS.get(command.value())).ifPresent(entryPoint -> recordSeparately((Actor) call.arguments().getFirst(), entryPoint));
+}
+throw denial; } };
+}
+
 
     /** Uses a new record id; under the rejected command's id, that command would count as executed. */
     private void recordSeparately(Actor actor, EntryPoint entryPoint) {

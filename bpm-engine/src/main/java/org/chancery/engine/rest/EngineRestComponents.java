@@ -22,7 +22,7 @@ import org.operaton.bpm.engine.rest.mapper.MultipartPayloadProvider;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The servlet, filter and listener for {@code /engine-rest/*}; see {@link org.chancery.engine.EngineRestEndpoint}. */
+/** The servlet, filter and listener for {@code /engine-rest/*}; see {@link org.chancery.engine.node.EngineRestEndpoint}. */
 public final class EngineRestComponents {
 
     private static final Logger LOG = LoggerFactory.getLogger(EngineRestComponents.class);

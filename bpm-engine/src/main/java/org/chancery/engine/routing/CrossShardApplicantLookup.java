@@ -18,7 +18,7 @@ public final class CrossShardApplicantLookup {
     private final DefaultShardRegistry shards;
     private final SubjectKeyStore keys;
 
-    public CrossShardApplicantLookup(DefaultShardRegistry shards, SubjectKeyStore keys) {
+    CrossShardApplicantLookup(DefaultShardRegistry shards, SubjectKeyStore keys) {
         this.shards = shards;
         this.keys = new EngineSubjectKeyStore(keys);
     }

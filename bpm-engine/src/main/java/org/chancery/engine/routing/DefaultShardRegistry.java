@@ -1,5 +1,6 @@
 package org.chancery.engine.routing;
 
+import org.chancery.ledger.SubjectKeyStore;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
-import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.shard.JurisdictionMap;
@@ -43,6 +43,7 @@ public final class DefaultShardRegistry implements ShardRegistry, AutoCloseable 
 
     private final Engine main;
     private final LocalShardReplicas replicas;
+private final CrossShardApplicantLookup applicants;
     private final BiFunction<String, Ledger, Engine> engineFactory;
     private final Map<String, ShardSupervisor> additional = new ConcurrentSkipListMap<>();
     private final AtomicBoolean changed = new AtomicBoolean();
@@ -51,10 +52,11 @@ public final class DefaultShardRegistry implements ShardRegistry, AutoCloseable 
 
     /** @param engineFactory starts a shard's engine on its ledger */
     public DefaultShardRegistry(
-            Engine main, LocalShardReplicas replicas, BiFunction<String, Ledger, Engine> engineFactory) {
+            Engine main, LocalShardReplicas replicas, SubjectKeyStore keys, BiFunction<String, Ledger, Engine> engineFactory) {
         this.main = main;
         this.replicas = replicas;
         this.engineFactory = engineFactory;
+this.applicants = new CrossShardApplicantLookup(this, keys);
     }
 
     /** Blocks until each existing shard has started or failed once. Shards added later start automatically. */
@@ -94,14 +96,6 @@ public final class DefaultShardRegistry implements ShardRegistry, AutoCloseable 
     public List<Shard> all() {
         Shard first = new Shard(MAIN, List.of(), Optional.of(main), Optional.empty());
         return Stream.concat(Stream.of(first), additional.values().stream().map(ShardSupervisor::status))
-                .toList();
-    }
-
-    /** Returns the main engine, followed by the running engines whose database is available. */
-    public List<Engine> engines() {
-        return all().stream()
-                .flatMap(shard -> shard.engine().stream())
-                .filter(engine -> engine == main || engine.availability() != EngineAvailability.NO_DATABASE)
                 .toList();
     }
 
@@ -167,13 +161,16 @@ public final class DefaultShardRegistry implements ShardRegistry, AutoCloseable 
                 .map(replica -> engine(replica.name()));
     }
 
-    Engine main() {
+    public Engine main() {
         return main;
     }
 
-    LocalShardReplicas replicas() {
+    public LocalShardReplicas replicas() {
         return replicas;
     }
+
+public CrossShardApplicantLookup applicants() { return applicants; }
+
 
     boolean isSingleShard() {
         return additional.isEmpty();

@@ -1,5 +1,8 @@
 package org.chancery.engine.rowimage;
 
+import org.chancery.engine.EngineModule;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineModules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +20,7 @@ public final class SchemaModules {
     /** The module that owns every table that no other module creates, including Operaton's. */
     public static final String CORE = "core";
 
-    private static final List<String> MODULES = List.of(CORE, "city", "notifications", "ratings", "workbench");
+    private static final List<String> MODULES = Stream.concat(Stream.of(CORE), EngineModules.implementing(EngineModule.class).stream().map(EngineModule::id)).toList();
     private static final Pattern CREATE_TABLE = Pattern.compile("CREATE\\s+TABLE\\s+(\\w+)");
     private static final Map<String, String> OWNERS = findOwners();
 

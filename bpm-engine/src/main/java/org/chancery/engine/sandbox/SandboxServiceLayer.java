@@ -3,7 +3,7 @@ package org.chancery.engine.sandbox;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.cluster.EngineServices;
+import org.chancery.engine.EngineServices;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.ledger.Leaf;

@@ -13,7 +13,6 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException.InvalidInput;
@@ -194,11 +193,11 @@ public final class DefaultScenarioService implements ScenarioService {
 
     @Override
     public Phrases phrases(String languageTag) {
-        Map<Boolean, List<String>> wordings = Stream.of(ScenarioSentence.values())
+        Map<Boolean, List<String>> wordings = SentenceSyntax.all()
                 .collect(Collectors.partitioningBy(
-                        ScenarioSentence::isAction,
+                        SentenceSyntax::isAction,
                         Collectors.flatMapping(
-                                sentence -> sentence.templates(languageTag).stream(), Collectors.toList())));
+                                sentence -> sentence.wording().templates(languageTag).stream(), Collectors.toList())));
         return new Phrases(wordings.get(true), wordings.get(false));
     }
 }

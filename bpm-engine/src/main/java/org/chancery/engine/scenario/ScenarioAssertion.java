@@ -8,7 +8,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.NotificationService;
-import org.chancery.engine.RatingService;
 import org.chancery.engine.scenario.ScenarioScript.Line;
 
 /**
@@ -16,12 +15,12 @@ import org.chancery.engine.scenario.ScenarioScript.Line;
  *
  * @param lastActionLeaf the first leaf that the last action may have appended
  */
-record ScenarioAssertion(Line line, ScenarioCase actual, ScenarioTimeFormat timeFormat, long lastActionLeaf) {
+public record ScenarioAssertion(Line line, ScenarioCase actual, ScenarioTimeFormat timeFormat, long lastActionLeaf) {
 
     /** @throws ScenarioStepException with the expected and actual values */
-    void check() {
+    void check(ScenarioSentence sentence) {
         String first = line.argument(0);
-        switch (line.sentence()) {
+        switch (sentence) {
             case OPEN -> assertEqual(sorted(line.words(0)), actual.openSteps());
             case REACHED -> assertEqual(sorted(line.words(0)), sorted(actual.reachedElements(lastActionLeaf)));
             case PATH -> assertInOrder(line.words(0), actual.reachedElements(0));
@@ -43,18 +42,15 @@ record ScenarioAssertion(Line line, ScenarioCase actual, ScenarioTimeFormat time
                 assertStartsWith(line.argument(1), actual.fact(first).orElse(""));
             case NO_FACT -> assertEqual(Optional.empty(), actual.fact(first));
             case TOLD -> assertNotified();
-            case RATING_STANDS -> assertEqual(Optional.empty(), exclusion());
-            case RATING_EXCLUDED ->
-                assertEqual(Optional.of(line.enumArgument(0, RatingService.Exclusion.class)), exclusion());
             case RECORDED -> assertRecorded(first, events(line.argument(1)));
             case NOT_RECORDED -> assertTrue(!events(line.argument(1)).contains(first), "scenario.recorded");
             case ENDED -> assertEnded();
             case GOES_ON -> assertTrue(actual.summary().ended().isEmpty(), "scenario.ended");
-            default -> throw new IllegalStateException(line.sentence() + " is not an assertion");
+            default -> throw new IllegalStateException(sentence + " is not an assertion");
         }
     }
 
-    static void assertEqual(Object expected, Object found) {
+    public static void assertEqual(Object expected, Object found) {
         if (!expected.equals(found)) {
             throw mismatch(expected, found);
         }
@@ -136,12 +132,6 @@ record ScenarioAssertion(Line line, ScenarioCase actual, ScenarioTimeFormat time
                 Optional.of(line.enumArgument(0, NotificationService.Kind.class)),
                 newest.map(NotificationService.CaseNotification::kind));
         assertTime(line.argument(1), newest.flatMap(NotificationService.CaseNotification::due));
-    }
-
-    private Optional<RatingService.Exclusion> exclusion() {
-        return actual.rating()
-                .orElseThrow(() -> new ScenarioStepException("scenario.not-rated"))
-                .excluded();
     }
 
     /** @param step empty for the whole case */

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.CaseService.Step;
 import org.chancery.engine.NotificationService;
-import org.chancery.engine.RatingService;
 import org.chancery.engine.conformance.BpmnConformanceChecker;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.persistence.CaseRepository;
@@ -67,16 +66,11 @@ public final class ScenarioCase {
     /** Returns the latest notification to the applicant. */
     public Optional<NotificationService.CaseNotification> latestNotification() {
         return environment
-                .backOffice()
-                .notifications()
+                .service(NotificationService.class)
                 .list(ScenarioActors.APPLICANT, NotificationService.MAX_RESULTS)
                 .stream()
                 .filter(notification -> notification.caseNumber().equals(number))
                 .max(Comparator.comparing(NotificationService.CaseNotification::number));
-    }
-
-    Optional<RatingService.Rating> rating() {
-        return environment.backOffice().ratings().find(ScenarioActors.APPLICANT, number);
     }
 
     List<Task> tasks() {

@@ -1,5 +1,6 @@
 package org.chancery.engine.scenario;
 
+import org.chancery.engine.CityCaseService;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,6 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelService;
-import org.chancery.engine.RatingService;
 import org.chancery.engine.SlaService;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.form.FormField;
@@ -42,7 +42,7 @@ public final class ScenarioDriver {
         this.jobs = new ScenarioJobRunner(environment);
     }
 
-    ScenarioEnvironment environment() {
+    public ScenarioEnvironment environment() {
         return environment;
     }
 
@@ -63,7 +63,8 @@ public final class ScenarioDriver {
         current = number - 1;
     }
 
-    private void addCase(String number) {
+    /** Makes a case that the last action started the current one. */
+public void addCase(String number) {
         cases.add(new ScenarioCase(environment, number));
         current = cases.size() - 1;
     }
@@ -94,8 +95,8 @@ public final class ScenarioDriver {
     /** Starts a case without an applicant. */
     void startExOfficio(String service, Map<String, Object> facts) {
         String key = UUID.randomUUID().toString();
-        environment.cityCases().open(CityServices.TWIN, service, ScenarioValueCodec.toVariables(facts), key);
-        addCase(environment.cityCases().findCaseNumber(CityServices.TWIN, key).orElseThrow());
+        environment.service(CityCaseService.class).open(CityServices.TWIN, service, ScenarioValueCodec.toVariables(facts), key);
+        addCase(environment.service(CityCaseService.class).findCaseNumber(CityServices.TWIN, key).orElseThrow());
         jobs.runUntilIdle();
     }
 
@@ -199,19 +200,12 @@ public final class ScenarioDriver {
 
     /** Applies an action to the current case's legal clock. */
     void changeLegalClock(BiConsumer<SlaService, String> action) {
-        action.accept(environment.backOffice().sla(), currentCase().number());
+        action.accept(environment.sla(), currentCase().number());
         jobs.runUntilIdle();
     }
 
-    /** Rates the current case and selects the follow-up case, if one is started. */
-    public void rate(RatingService.Grade grade, String comment, String phone) {
-        environment
-                .backOffice()
-                .ratings()
-                .rate(ScenarioActors.APPLICANT, currentCase().number(), grade, comment, phone);
-        currentCase().rating().flatMap(RatingService.Rating::followUp).ifPresent(this::addCase);
-        jobs.runUntilIdle();
-    }
+void runDueJobs() { jobs.runUntilIdle(); }
+
 
     private void runAs(Actor actor, Runnable action) {
         ActorContext.runAs(

@@ -4,13 +4,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.chancery.engine.BackOfficeServices;
 import org.chancery.engine.BusinessCalendar;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.CityCaseService;
-import org.chancery.engine.ModelService;
-import org.chancery.engine.UserTaskService;
-import org.chancery.engine.cluster.EngineServices;
+import org.chancery.engine.EngineServices;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.sandbox.SandboxEngine;
 import org.chancery.ledger.Ledger;
@@ -25,27 +20,17 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
  * @param withRetry runs an action, retrying if a real quorum is unavailable
  */
 public record ScenarioEnvironment(
-        ModelService models,
-        CaseService cases,
-        UserTaskService tasks,
-        BackOfficeServices backOffice,
-        CityCaseService cityCases,
+        EngineServices services,
         ProcessEngine engine,
         Ledger ledger,
         Optional<BusinessCalendar> calendar,
         InstantSource clock,
         Consumer<Instant> setClock,
         Runnable backgroundTasks,
-        Consumer<Runnable> withRetry) {
+        Consumer<Runnable> withRetry) implements EngineServices {
 
     static ScenarioEnvironment of(SandboxEngine engine, Optional<BusinessCalendar> calendar) {
-        EngineServices services = engine.services().services();
-        return new ScenarioEnvironment(
-                services.models(),
-                services.cases(),
-                services.tasks(),
-                services.backOffice(),
-                services.city().cityCases(),
+        return new ScenarioEnvironment(engine.services().services(),
                 engine.processEngine(),
                 engine.ledger(),
                 calendar,
@@ -54,6 +39,10 @@ public record ScenarioEnvironment(
                 engine.services().backgroundTasks(),
                 Runnable::run);
     }
+
+@Override
+public <T> T service(Class<T> type) { return services.service(type); }
+
 
     ScenarioTimeFormat timeFormat() {
         return ScenarioTimeFormat.of(calendar);

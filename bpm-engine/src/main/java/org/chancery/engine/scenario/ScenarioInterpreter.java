@@ -3,11 +3,9 @@ package org.chancery.engine.scenario;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.RatingService;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.scenario.ScenarioScript.Line;
@@ -72,9 +70,16 @@ public final class ScenarioInterpreter {
         if (line.sentence().isAction()) {
             lastActionLeaf = driver.environment().ledger().head().size();
         }
-        Map<String, Object> values = line.values();
-        String applicant = ScenarioActors.APPLICANT.organisation();
         switch (line.sentence()) {
+case ScenarioSentence builtIn -> execute(builtIn, line);
+case ScenarioExtension.Sentence added -> { added.step().accept(line, driver); if (added.isAction()) { driver.runDueJobs(); } }
+}
+}
+
+private void execute(ScenarioSentence sentence, Line line) {
+Map<String, Object> values = line.values();
+        String applicant = ScenarioActors.APPLICANT.organisation();
+        switch (sentence) {
             case USUAL -> defaults = Optional.of(new ScenarioScript.DefaultApplication(line.argument(0), values));
             case TIME -> driver.setTime(driver.environment().timeFormat().parse(line.argument(0)));
             case DAYS -> advance(Duration.ofDays(number(line)));
@@ -94,9 +99,6 @@ public final class ScenarioInterpreter {
                         clock.pause(supervisor(line), caseNumber, line.enumArgument(1, SlaPolicy.PauseReason.class)));
             case RESUMES -> driver.changeLegalClock((clock, caseNumber) -> clock.resume(supervisor(line), caseNumber));
             case EXTENDS -> driver.changeLegalClock((clock, caseNumber) -> clock.extend(supervisor(line), caseNumber));
-            case RATES ->
-                driver.rate(
-                        line.enumArgument(0, RatingService.Grade.class), text(line, "comment"), text(line, "phone"));
             case BACK -> driver.selectCase(number(line));
             case FILING_REFUSED ->
                 assertRejected(
@@ -108,7 +110,7 @@ public final class ScenarioInterpreter {
             default ->
                 new ScenarioAssertion(
                                 line, driver.currentCase(), driver.environment().timeFormat(), lastActionLeaf)
-                        .check();
+                        .check(sentence);
         }
     }
 
@@ -129,11 +131,6 @@ public final class ScenarioInterpreter {
 
     private static Actor supervisor(Line line) {
         return ScenarioActors.supervisor(line.argument(0));
-    }
-
-    private static String text(Line line, String key) {
-        return Objects.toString(
-                ScenarioValueCodec.toFormValues(List.of(), line.values()).get(key), "");
     }
 
     /** @param field the index of the argument with the field name; the next argument is the error code */

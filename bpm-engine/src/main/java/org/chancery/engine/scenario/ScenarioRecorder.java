@@ -109,6 +109,6 @@ record ScenarioRecorder(ScenarioInterpreter interpreter, String language) {
     }
 
     private String format(ScenarioSentence sentence, String... arguments) {
-        return sentence.format(language, arguments);
+        return sentence.wording().format(language, arguments);
     }
 }

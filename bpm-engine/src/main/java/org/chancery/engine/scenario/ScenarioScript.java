@@ -1,5 +1,6 @@
 package org.chancery.engine.scenario;
 
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.chancery.engine.ScenarioService;
 
 /**
@@ -22,11 +22,11 @@ public final class ScenarioScript {
     static final int MAX_SENTENCE_LENGTH = 5_000;
 
     /** A sentence with its arguments and values. */
-    record Line(
-            int number, String text, ScenarioSentence sentence, List<String> arguments, Map<String, Object> values) {
+    public record Line(
+            int number, String text, SentenceSyntax sentence, List<String> arguments, Map<String, Object> values) {
 
         /** Returns an argument; empty if the wording has none at this index. */
-        String argument(int index) {
+        public String argument(int index) {
             return index < arguments.size() ? arguments.get(index) : "";
         }
 
@@ -36,7 +36,11 @@ public final class ScenarioScript {
                     : List.of(argument(index).strip().split("[ ,，、]+"));
         }
 
-        <E extends Enum<E>> E enumArgument(int index, Class<E> type) {
+        /** Returns an indented value as text; empty if it is missing. */
+public String textValue(String key) { return Objects.toString(ScenarioValueCodec.toFormValues(List.of(), values).get(key), ""); }
+
+/** @throws ScenarioStepException if the argument names none of the constants */
+public <E extends Enum<E>> E enumArgument(int index, Class<E> type) {
             return EnumSet.allOf(type).stream()
                     .filter(constant -> constant.name().equalsIgnoreCase(argument(index)))
                     .findFirst()
@@ -87,12 +91,12 @@ public final class ScenarioScript {
         if (lines.size() == MAX_STEPS || text.length() > MAX_SENTENCE_LENGTH) {
             throw new ScenarioStepException("scenario.too-long", "steps", MAX_STEPS, "characters", MAX_SENTENCE_LENGTH);
         }
-        return Stream.of(ScenarioSentence.values())
-                .flatMap(sentence -> sentence.match(text).stream()
+        return SentenceSyntax.all()
+                .flatMap(sentence -> sentence.wording().match(text).stream()
                         .map(arguments -> new Line(number, text, sentence, arguments, new LinkedHashMap<>())))
                 .findFirst()
                 .orElseThrow(() -> new ScenarioStepException(
-                        "scenario.not-understood", "like", String.join(" · ", ScenarioSentence.suggestions(text))));
+                        "scenario.not-understood", "like", String.join(" · ", SentenceWording.suggestions(text))));
     }
 
     List<Line> lines() {

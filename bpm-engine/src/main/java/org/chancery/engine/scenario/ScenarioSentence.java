@@ -1,22 +1,12 @@
 package org.chancery.engine.scenario;
 
-import java.util.Comparator;
-import java.util.Iterator;
-import java.util.List;
-import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The sentences of the scenario language. They define the syntax of long-lived files, so they are not in the message
  * bundles. Each has English and Chinese templates, separated by {@code |}, with placeholders in the same order; a file
  * may mix languages. The first matching sentence wins.
  */
-enum ScenarioSentence {
+enum ScenarioSentence implements SentenceSyntax {
     USUAL("the usual application|the usual application for <service>", "常规申请|<事项> 的常规申请"),
     TIME("it is <date time>", "现在是 <日期 时间>"),
     DAYS("<number> days pass", "过了 <数目> 天"),
@@ -36,7 +26,6 @@ enum ScenarioSentence {
     PAUSES("<group> pauses the clock for <ground>", "<部门> 因 <事由> 暂停计时"),
     RESUMES("<group> resumes the clock", "<部门> 恢复计时"),
     EXTENDS("<group> extends the deadline", "<部门> 延长期限"),
-    RATES("the applicant rates it <grade>", "申请人评价为 <等级>"),
     BACK("back to case <number>", "回到第 <数目> 件"),
 
     FILING_REFUSED("filing is refused at <field> with <code> if", "如下申请在 <字段> 因 <代码> 被退回"),
@@ -62,99 +51,29 @@ enum ScenarioSentence {
     TOLD(
             "the applicant is told <notice>|the applicant is told <notice>, by <date time>",
             "申请人被告知 <通知>|申请人被告知 <通知> 期限 <日期 时间>"),
-    RATING_STANDS("the rating stands", "评价有效"),
-    RATING_EXCLUDED("the rating is excluded as <ground>", "评价因 <事由> 被剔除"),
     NOT_RECORDED("the ledger records no <event>|the ledger records no <event> at <step>", "账本没有 <事件>|账本没有 <事件> 于 <环节>"),
     RECORDED("the ledger records <event>|the ledger records <event> at <step>", "账本记有 <事件>|账本记有 <事件> 于 <环节>"),
     ENDED("the case has ended", "办件已结束"),
     GOES_ON("the case goes on", "办件未结束");
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("<[^>]+>");
+    private final SentenceWording wording;
 
-    private final List<String> english;
-    private final List<String> chinese;
-    private final List<Pattern> patterns;
+ScenarioSentence(String english, String chinese) { this.wording = new SentenceWording(english, chinese); }
 
-    ScenarioSentence(String english, String chinese) {
-        this.english = List.of(english.split("\\|"));
-        this.chinese = List.of(chinese.split("\\|"));
-        this.patterns = Stream.concat(this.english.stream(), this.chinese.stream())
-                .map(ScenarioSentence::compile)
-                .toList();
-    }
+@Override
+public SentenceWording wording() { return wording; }
 
-    /** Returns whether this is an action rather than an assertion. */
+@Override public
     boolean isAction() {
         return compareTo(BACK) <= 0;
     }
 
-    /** Returns whether indented values may follow the sentence. */
+    @Override public
     boolean takesValues() {
         return switch (this) {
-            case USUAL, OPENS, FILES, FILES_USUAL, ANSWERS, ANSWERS_USUAL, DOES, WORKS, MESSAGE, RATES -> true;
+            case USUAL, OPENS, FILES, FILES_USUAL, ANSWERS, ANSWERS_USUAL, DOES, WORKS, MESSAGE -> true;
             case FILING_REFUSED, STEP_REFUSED -> true;
             default -> false;
         };
-    }
-
-    /** @param languageTag {@code en}; any other value selects Chinese */
-    List<String> templates(String languageTag) {
-        return languageTag.equals("en") ? english : chinese;
-    }
-
-    /** Returns the arguments if the line matches this sentence. */
-    Optional<List<String>> match(String line) {
-        return patterns.stream()
-                .map(pattern -> pattern.matcher(line))
-                .filter(Matcher::matches)
-                .findFirst()
-                .map(found -> IntStream.rangeClosed(1, found.groupCount())
-                        .mapToObj(found::group)
-                        .toList());
-    }
-
-    /** Formats a line with the first template that takes this many non-empty arguments. */
-    String format(String languageTag, String... arguments) {
-        List<String> given =
-                Stream.of(arguments).filter(argument -> !argument.isEmpty()).toList();
-        Iterator<String> next = given.iterator();
-        return templates(languageTag).stream()
-                .filter(template -> PLACEHOLDER.matcher(template).results().count() == given.size())
-                .findFirst()
-                .map(template ->
-                        PLACEHOLDER.matcher(template).replaceAll(argument -> Matcher.quoteReplacement(next.next())))
-                .orElseThrow();
-    }
-
-    /** Returns the three templates most similar to an unrecognised line, by shared character pairs. */
-    static List<String> suggestions(String line) {
-        return Stream.of(values())
-                .flatMap(sentence -> Stream.concat(sentence.english.stream(), sentence.chinese.stream()))
-                .sorted(Comparator.comparingDouble(template -> -similarity(template, line)))
-                .limit(3)
-                .toList();
-    }
-
-    private static double similarity(String template, String line) {
-        String fixed = PLACEHOLDER.matcher(template).replaceAll("");
-        long shared = IntStream.range(1, fixed.length())
-                .filter(end -> line.contains(fixed.substring(end - 1, end + 1)))
-                .count();
-        return (double) shared * shared / fixed.length();
-    }
-
-    private static Pattern compile(String template) {
-        return Pattern.compile(Pattern.compile("<[^>]+>|[^<]+")
-                .matcher(template)
-                .results()
-                .map(MatchResult::group)
-                .map(part -> switch (part) {
-                    case "<date time>", "<日期 时间>" -> "(\\S+ \\S+)";
-                    case "<number>", "<数目>" -> "(\\d{1,4})";
-                    case "<steps>", "<rows>", "<text>", "<各环节>", "<各规则>", "<文字>" -> "(.+)";
-                    default ->
-                        part.startsWith("<") ? "(\\S+)" : Pattern.quote(part).replace("： ", "：\\E ?\\Q");
-                })
-                .collect(Collectors.joining()));
     }
 }

@@ -12,14 +12,14 @@ import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ScenarioService.Reason;
 
 /** Thrown if a scenario step fails. */
-final class ScenarioStepException extends RuntimeException {
+public final class ScenarioStepException extends RuntimeException {
 
     private static final int MAX_REASONS = 20;
 
     private final transient List<Reason> reasons;
 
     /** @param details alternating names and values */
-    ScenarioStepException(String code, Object... details) {
+    public ScenarioStepException(String code, Object... details) {
         this(List.of(reason(code, details)), null);
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.engine.shard;
 
+import org.chancery.engine.Command;
 import java.util.Set;
 import org.chancery.engine.Actor;
 
@@ -7,9 +8,11 @@ import org.chancery.engine.Actor;
 public interface ShardCoordinator {
 
     /** See {@link org.chancery.engine.ShardRegistry#add}. */
+    @Command("shards.add-shard")
     void addShard(Actor administrator, String name, Set<String> jurisdictions);
 
     /** Reserves a register key for a case in another shard; returns {@code false} if it is taken. */
+    @Command(value = "shards.reserve", onRetry = "reserve", readYourWrites = false)
     boolean reserve(Holder holder, String register, String key, String value);
 
     /**
@@ -17,6 +20,7 @@ public interface ShardCoordinator {
      *
      * @param ticket the idempotency key of this allocation
      */
+    @Command(value = "shards.next-number", onRetry = "nextNumber", readYourWrites = false)
     long nextNumber(Holder holder, String counter, String ticket);
 
     /**

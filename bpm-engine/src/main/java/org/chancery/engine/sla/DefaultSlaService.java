@@ -1,5 +1,6 @@
 package org.chancery.engine.sla;
 
+import org.chancery.engine.persistence.CaseExtension;
 import java.sql.Connection;
 import java.time.InstantSource;
 import java.util.Map;
@@ -16,7 +17,6 @@ import org.chancery.engine.SlaService;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.notification.CaseNotificationListener;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -86,7 +86,7 @@ public record DefaultSlaService(
                                 throw rejection;
                             });
                     command.accept(caseClock, calendar.orElseThrow());
-                    CaseNotificationListener.registerForChange(number, clock);
+                    CaseExtension.installed().forEach(module -> module.onCaseChanged(number, clock));
                     return number;
                 }));
     }

@@ -1,8 +1,8 @@
 package org.chancery.engine.sla;
 
+import org.chancery.engine.persistence.CaseExtension;
 import java.time.InstantSource;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.notification.CaseNotificationListener;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -30,7 +30,7 @@ public record SlaEscalationTask(TransactionRunner transactions, InstantSource cl
                 CaseEntity caseEntity =
                         new CaseRepository(connection).findByNumber(number).orElseThrow();
                 if (new CaseSlaClock(connection, number, caseEntity.rootId(), clock.instant()).catchUp()) {
-                    CaseNotificationListener.registerForChange(number, clock);
+                    CaseExtension.installed().forEach(module -> module.onCaseChanged(number, clock));
                 }
                 return number;
             });

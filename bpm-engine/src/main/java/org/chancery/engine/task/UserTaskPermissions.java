@@ -38,7 +38,7 @@ public final class UserTaskPermissions {
         this.file = new CaseRepository(TaskAuthorizationSession.connection())
                 .findByRoot(task.getExecution().getRootProcessInstanceId());
         this.authority = ActorAuthority.of(actor);
-        this.workScopes = isRecused(actor) ? List.of() : authority.workScopesFor(assignment, file);
+        this.workScopes = findAccessVeto(actor).isPresent() ? List.of() : authority.workScopesFor(assignment, file);
         this.separation = new SeparationOfDutiesCheck(task.getExecution());
     }
 
@@ -93,9 +93,8 @@ public final class UserTaskPermissions {
      */
     public WorkScope requireWorkScope() {
         if (workScopes.isEmpty()) {
-            throw isRecused(actor) && !authority.workScopesFor(assignment, file).isEmpty()
-                    ? new NotPermitted("rating.recused", Map.of())
-                    : rejection(authority, assignment, file);
+            Optional<String> veto = findAccessVeto(actor);
+throw veto.isPresent() && !authority.workScopesFor(assignment, file).isEmpty() ? new NotPermitted(veto.get(), Map.of()) : rejection(authority, assignment, file);
         }
         return isAssignee() || workScopes.size() == 1
                 ? workScopes.getFirst()
@@ -138,9 +137,8 @@ public final class UserTaskPermissions {
         return authority.own();
     }
 
-    private boolean isRecused(Actor person) {
-        return file.filter(found -> new CaseRepository(TaskAuthorizationSession.connection()).isRecused(found, person))
-                .isPresent();
+    private Optional<String> findAccessVeto(Actor person) {
+return file.flatMap(found -> new CaseRepository(TaskAuthorizationSession.connection()).findAccessVeto(found, person));
     }
 
     private boolean isExcluded(WorkScope workScope) {
@@ -159,7 +157,7 @@ public final class UserTaskPermissions {
     /** Returns the reason why the task cannot be assigned to this staff member; empty if it can. */
     public Optional<NotPermitted> validateAssignee(Member colleague) {
         return ActorAuthority.qualifies(ActorAuthority.workScopeOf(colleague, Set.of()), assignment, file)
-                        && !isRecused(colleague.account())
+                        && findAccessVeto(colleague.account()).isEmpty()
                 ? validateAssignee(colleague.personId())
                 : Optional.of(new NotPermitted("task.colleague-unfit", Map.of()));
     }

@@ -96,7 +96,7 @@ class BacktestVersionsTest {
         Script usual = Script.of(1500, "good", 1);
         String number = fixture.submit(usual);
         Instant submitted = fixture.now();
-        SlaService sla = fixture.engine.backOffice().sla();
+        SlaService sla = fixture.engine.sla();
         fixture.advanceClock(Duration.ofHours(26));
         sla.pause(CLERK, number, SlaPolicy.PauseReason.HEARING);
         fixture.advanceClock(Duration.ofHours(48)); // spans two closing times

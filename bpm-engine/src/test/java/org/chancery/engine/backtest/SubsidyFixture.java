@@ -31,7 +31,7 @@ import org.chancery.engine.BacktestService;
 import org.chancery.engine.BusinessCalendar;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler;
@@ -241,7 +241,7 @@ final class SubsidyFixture implements AutoCloseable {
     }
 
     BacktestService backtests() {
-        return engine.workbench().backtests();
+        return engine.service(BacktestService.class);
     }
 
     /** Backtests the cases submitted since the given time, including open ones, and waits for the result. */

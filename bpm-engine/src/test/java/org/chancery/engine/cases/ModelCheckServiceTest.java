@@ -35,7 +35,7 @@ class ModelCheckServiceTest {
     @BeforeAll
     static void open() {
         fixture = LicenceModels.open();
-        checks = fixture.services.services().workbench().checks();
+        checks = fixture.services.services().service(ModelCheckService.class);
     }
 
     @AfterAll

@@ -14,7 +14,7 @@ import org.chancery.engine.EachDatabase;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.OfflineAuditResult;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.DatabaseFixture;

@@ -1,5 +1,6 @@
 package org.chancery.engine.cases;
 
+import org.chancery.engine.node.EngineBootstrap;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -98,7 +99,7 @@ public final class UngatedEngineFixture implements AutoCloseable {
     }
 
     public ReleaseService releases() {
-        return services.services().workbench().releases();
+        return services.services().service(ReleaseService.class);
     }
 
     public CaseService cases() {
@@ -114,12 +115,12 @@ public final class UngatedEngineFixture implements AutoCloseable {
     }
 
     /** Submits the default licence application as the founder. */
-    String submit(String key) {
+    public String submit(String key) {
         return cases().start(FOUNDER, "licence", LicenceModels.application(), key);
     }
 
     /** Returns the id of the actor's task in the case. */
-    String task(Actor actor, String number) {
+    public String task(Actor actor, String number) {
         return tasks().inbox(actor).stream()
                 .filter(task -> task.caseNumber().equals(number))
                 .map(UserTaskService.Task::id)

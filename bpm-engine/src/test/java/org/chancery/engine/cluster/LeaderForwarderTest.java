@@ -1,5 +1,8 @@
 package org.chancery.engine.cluster;
 
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.command.ServiceRegistry;
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +16,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +47,7 @@ class LeaderForwarderTest {
     /** The ledger's initial term. */
     private static final long TERM = 1;
 
-    private static final EngineCommand CLAIM = new EngineCommand.Claim(CLERK, "t-1");
+    private static final ServiceCall CLAIM = ServiceCallFixture.capture(UserTaskService.class, tasks -> tasks.claim(CLERK, "t-1"));
 
     private final InMemoryLedger ledger = new InMemoryLedger();
     private final List<String> claimed = new ArrayList<>();
@@ -66,12 +68,13 @@ class LeaderForwarderTest {
                 return null;
             });
 
-    private final IdempotentCommandExecutor leader = new IdempotentCommandExecutor(services(tasks), ledger, () -> open);
+    private final IdempotentCommandExecutor leader = new IdempotentCommandExecutor(services(tasks), services(tasks), ledger, () -> open);
 
-    private static EngineServices services(UserTaskService tasks) {
-        return new EngineServices(
-                null, null, tasks, null, null, null, null, null, null, null, null, null, Optional.empty());
-    }
+    private static ServiceRegistry services(UserTaskService tasks) {
+ServiceRegistry registry = new ServiceRegistry();
+registry.register(UserTaskService.class, tasks);
+return registry;
+}
 
     /** A standby member. Each request uses the next queued connection. */
     private final class Standby extends FakeClusterMessaging {
@@ -102,10 +105,15 @@ class LeaderForwarderTest {
     }
 
     private LeaderForwarder forwarder(Standby members) {
-        return new LeaderForwarder(members, leader, new Replay(false, true));
+        return forwarder(members, new Replay(false, true));
     }
 
-    private record Replay(boolean hasDiverged, boolean keepsUp) implements ClusteredServices.Replay {
+private LeaderForwarder forwarder(Standby members, Replay replay) { return new LeaderForwarder(services(tasks), services(tasks), ledger, members, () -> open, replay); }
+
+private static CommandCodec.Response decode(byte[] response) { return CommandCodec.decodeResponse(response, void.class); }
+
+
+    private record Replay(boolean hasDiverged, boolean keepsUp) implements LeaderForwarder.Replay {
         @Override
         public boolean await(long size) {
             return keepsUp;
@@ -118,7 +126,7 @@ class LeaderForwarderTest {
         Standby members = new Standby();
         members.connections.add(leader::handleRequest);
 
-        assertThatThrownBy(() -> new LeaderForwarder(members, leader, new Replay(true, false)).execute(CLAIM))
+        assertThatThrownBy(() -> forwarder(members, new Replay(true, false)).invoke(CLAIM))
                 .isInstanceOf(EngineException.Diverged.class);
         assertThat(claimed).isEmpty();
     }
@@ -128,7 +136,7 @@ class LeaderForwarderTest {
         Standby members = new Standby();
         members.connections.add(leader::handleRequest);
 
-        assertThatThrownBy(() -> new LeaderForwarder(members, leader, new Replay(false, false)).execute(CLAIM))
+        assertThatThrownBy(() -> forwarder(members, new Replay(false, false)).invoke(CLAIM))
                 .isInstanceOf(EngineException.UnknownOutcome.class);
         assertThat(claimed).containsExactly("t-1");
     }
@@ -142,7 +150,7 @@ class LeaderForwarderTest {
 
         RequestTraceContext.start("4bf92f3577b34da6a3ce929d0e0e4736", appended::add);
         try {
-            forwarder(members).execute(CLAIM);
+            forwarder(members).invoke(CLAIM);
         } finally {
             RequestTraceContext.end();
         }
@@ -158,7 +166,7 @@ class LeaderForwarderTest {
             return failConnection();
         });
         members.connections.add(leader::handleRequest);
-        forwarder(members).execute(CLAIM);
+        forwarder(members).invoke(CLAIM);
         assertThat(claimed).containsExactly("t-1");
     }
 
@@ -167,7 +175,7 @@ class LeaderForwarderTest {
         Standby members = new Standby();
         members.connections.add(payload -> failConnection());
         members.connections.add(leader::handleRequest);
-        forwarder(members).execute(CLAIM);
+        forwarder(members).invoke(CLAIM);
         assertThat(claimed).containsExactly("t-1");
     }
 
@@ -176,15 +184,15 @@ class LeaderForwarderTest {
     void timeoutLeavesTimeToRetryOnTheNextLeader() {
         Standby members = new Standby();
         members.connections.add(leader::handleRequest);
-        forwarder(members).execute(CLAIM);
+        forwarder(members).invoke(CLAIM);
         assertThat(members.lastTimeout.multipliedBy(3)).isLessThan(LeaderForwarder.RETRY_TIMEOUT);
     }
 
     /** The sender has since retried on the next leader, which may have rejected the command. */
     @Test
     void commandFromAnEarlierTermIsNotExecuted() {
-        byte[] late = CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), CLAIM), TERM - 1);
-        assertThatThrownBy(() -> CommandCodec.decodeResponse(leader.handleRequest(late)))
+        byte[] late = CommandCodec.encode(UUID.randomUUID(), CLAIM, TERM - 1);
+        assertThatThrownBy(() -> decode(leader.handleRequest(late)))
                 .isInstanceOf(EngineException.NotCurrent.class);
         assertThat(claimed).isEmpty();
     }
@@ -192,20 +200,42 @@ class LeaderForwarderTest {
     /** Two transactions for one record would leave changes in the database that are not in the ledger. */
     @Test
     void messageThatComesLateChangesNothing() {
-        byte[] request = CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), CLAIM), TERM);
+        byte[] request = CommandCodec.encode(UUID.randomUUID(), CLAIM, TERM);
         leader.handleRequest(request);
         leader.handleRequest(request);
         assertThat(claimed).containsExactly("t-1");
         assertThat(ledger.head().size()).isEqualTo(2);
     }
 
+/** During an upgrade the next leader may run the older release. */
+@Test
+void leaderThatLacksACommandRejectsItOnlyIfItWasNotCommitted() {
+ServiceRegistry none = new ServiceRegistry();
+IdempotentCommandExecutor older = new IdempotentCommandExecutor(none, none, ledger, () -> true);
+byte[] request = CommandCodec.encode(UUID.randomUUID(), CLAIM, TERM);
+assertThatThrownBy(() -> decode(older.handleRequest(request))).hasMessageContaining("nodes.other-release");
+
+leader.handleRequest(request);
+
+assertThatThrownBy(() -> decode(older.handleRequest(request))).isInstanceOf(EngineException.UnknownOutcome.class);
+}
+
+@Test
+void unreadableResponseLeavesTheOutcomeUnknown() {
+Standby members = new Standby();
+members.connections.add(payload -> Arrays.copyOf(leader.handleRequest(payload), 5));
+
+assertThatThrownBy(() -> forwarder(members).invoke(CLAIM)).isInstanceOf(EngineException.UnknownOutcome.class);
+}
+
+
     /** A new leader's state is unreliable until it has resolved earlier outcomes. */
     @Test
     void leaderWhoseGateIsClosedDoesNothing() {
         open = false;
         byte[] response =
-                leader.handleRequest(CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), CLAIM), TERM));
-        assertThatThrownBy(() -> CommandCodec.decodeResponse(response)).isInstanceOf(EngineException.NotCurrent.class);
+                leader.handleRequest(CommandCodec.encode(UUID.randomUUID(), CLAIM, TERM));
+        assertThatThrownBy(() -> decode(response)).isInstanceOf(EngineException.NotCurrent.class);
         assertThat(claimed).isEmpty();
     }
 
@@ -216,12 +246,12 @@ class LeaderForwarderTest {
             open = false;
             return new EngineException.Failed("the pool is closed", null);
         };
-        byte[] request = CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), CLAIM), TERM);
+        byte[] request = CommandCodec.encode(UUID.randomUUID(), CLAIM, TERM);
         byte[] response = leader.handleRequest(request);
-        assertThatThrownBy(() -> CommandCodec.decodeResponse(response))
+        assertThatThrownBy(() -> decode(response))
                 .isInstanceOf(EngineException.UnknownOutcome.class);
         open = true;
-        assertThat(CommandCodec.decodeResponse(leader.handleRequest(request)).size())
+        assertThat(decode(leader.handleRequest(request)).size())
                 .isEqualTo(2);
         assertThat(claimed).containsExactly("t-1");
     }
@@ -243,13 +273,13 @@ class LeaderForwarderTest {
                 });
         failure = () -> stopsAt.equals("append") ? new EngineException.Failed("in the engine", stop.get()) : null;
         Standby members = new Standby();
-        members.connections.add(new IdempotentCommandExecutor(services(tasks), stopping, () -> true)::handleRequest);
+        members.connections.add(new IdempotentCommandExecutor(services(tasks), services(tasks), stopping, () -> true)::handleRequest);
         members.connections.add(payload -> {
             ledger.quorum(true);
             return leader.handleRequest(payload);
         });
 
-        forwarder(members).execute(CLAIM);
+        forwarder(members).invoke(CLAIM);
 
         assertThat(claimed).containsExactly("t-1");
     }
@@ -266,9 +296,9 @@ class LeaderForwarderTest {
                     return null;
                 });
         ledger.members(new Standby());
-        IdempotentCommandExecutor partitioned = new IdempotentCommandExecutor(services(reading), ledger, () -> true);
+        IdempotentCommandExecutor partitioned = new IdempotentCommandExecutor(services(reading), services(reading), ledger, () -> true);
 
-        assertThatThrownBy(() -> partitioned.execute(new CommandCodec.Request(UUID.randomUUID(), CLAIM), true))
+        assertThatThrownBy(() -> partitioned.execute(UUID.randomUUID(), () -> CLAIM, true))
                 .isInstanceOf(EngineException.NotCurrent.class);
     }
 
@@ -284,7 +314,7 @@ class LeaderForwarderTest {
     void committedCommandIsNeverReportedAsUnchanged(RuntimeException thrown) {
         failure = () -> thrown;
 
-        assertThatThrownBy(() -> leader.execute(new CommandCodec.Request(UUID.randomUUID(), CLAIM), true))
+        assertThatThrownBy(() -> leader.execute(UUID.randomUUID(), () -> CLAIM, true))
                 .isInstanceOf(EngineException.UnknownOutcome.class);
     }
 
@@ -294,7 +324,7 @@ class LeaderForwarderTest {
                 "task.done", Map.of("by", "p-2", "at", Instant.parse("2026-12-18T08:00:00Z")));
         Standby members = new Standby();
         members.connections.add(leader::handleRequest);
-        assertThatThrownBy(() -> forwarder(members).execute(CLAIM))
+        assertThatThrownBy(() -> forwarder(members).invoke(CLAIM))
                 .isInstanceOfSatisfying(EngineException.AlreadyDone.class, rejection -> {
                     assertThat(rejection.code()).isEqualTo("task.done");
                     assertThat(rejection.details())
@@ -319,19 +349,16 @@ class LeaderForwarderTest {
                         "a.bpmn", "task", "model.script", Map.of("kind", "groovy")))),
                 EngineException.Failed.tooLarge(null));
         for (EngineException rejection : rejections) {
-            assertThatThrownBy(() -> CommandCodec.decodeResponse(CommandCodec.encode(rejection)))
+            assertThatThrownBy(() -> decode(CommandCodec.encode(rejection)))
                     .isExactlyInstanceOf(rejection.getClass())
                     .isInstanceOfSatisfying(EngineException.class, decoded -> {
                         assertThat(decoded.code()).isEqualTo(rejection.code());
                         assertThat(decoded.details()).isEqualTo(rejection.details());
                     });
         }
-        EngineCommand complete = new EngineCommand.Complete(
-                CLERK,
-                "t",
-                Map.of("verdict", "grant", "amount", 12, "share", 0.5, "holders", List.of(Map.of("a", true))));
-        CommandCodec.Request request = new CommandCodec.Request(UUID.randomUUID(), complete);
-        assertThat(CommandCodec.decodeRequest(CommandCodec.encode(request, TERM)))
-                .isEqualTo(request);
+        Map<String, Object> values = Map.of("verdict", "grant", "amount", 12, "share", 0.5, "holders", List.of(Map.of("a", true)));
+ServiceCall complete = ServiceCallFixture.capture(UserTaskService.class, service -> service.complete(CLERK, "t", values));
+CommandCodec.Request request = CommandCodec.decodeRequest(CommandCodec.encode(UUID.randomUUID(), complete, TERM));
+assertThat(CommandCodec.decodeCall(request, services(tasks))).isEqualTo(complete);
     }
 }

@@ -1,5 +1,7 @@
 package org.chancery.engine.cluster;
 
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.UserTaskService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -86,11 +88,11 @@ class RequestTracingTest {
     @Test
     void leaderUsesTheOriginalCallersTrace() {
         List<Optional<String>> seen = new ArrayList<>();
-        EngineCommand.Claim claim = new EngineCommand.Claim(new Actor("p-1", "amr", Set.of(), Set.of()), "t-1");
+        ServiceCall claim = ServiceCallFixture.capture(UserTaskService.class, tasks -> tasks.claim(new Actor("p-1", "amr", Set.of(), Set.of()), "t-1"));
         RequestTraceContext.start(TRACE, leaf -> {});
-        byte[] traced = CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), claim), 1);
+        byte[] traced = CommandCodec.encode(UUID.randomUUID(), claim, 1);
         RequestTraceContext.end();
-        byte[] untraced = CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), claim), 1);
+        byte[] untraced = CommandCodec.encode(UUID.randomUUID(), claim, 1);
         for (byte[] request : List.of(traced, untraced)) {
             CompletableFuture.runAsync(() -> RequestTraceContext.runWith(
                             CommandCodec.decodeRequest(request).trace(), () -> seen.add(RequestTraceContext.current())))

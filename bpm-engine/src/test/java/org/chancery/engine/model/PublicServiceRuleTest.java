@@ -141,9 +141,9 @@ class PublicServiceRuleTest {
     }
 
     @Test
-    void everyCaseCanBeRatedAndBadRatingsAreFollowedUp() {
-        assertThat(findings("", "start clock grant clerk review clerk")).containsExactly("p service.never-rated");
-        assertThat(check(new PublicServiceRule(List.of()), STEPS + flows("start clock grant end"), false))
+    void everyCaseCanEndAndBeFollowedUp() {
+        assertThat(findings("", "start clock grant clerk review clerk")).containsExactly("p service.never-ends");
+        assertThat(check(new PublicServiceRule(List.of(), List.of("survey")), STEPS + flows("start clock grant end"), false))
                 .containsExactly("p service.no-follow-up");
     }
 
@@ -175,7 +175,7 @@ class PublicServiceRuleTest {
     }
 
     private static List<String> findings(String more, String... paths) {
-        return check(new PublicServiceRule(List.of(SHIPPED)), STEPS + more + flows(paths), true);
+        return check(new PublicServiceRule(List.of(SHIPPED), List.of("survey")), STEPS + more + flows(paths), true);
     }
 
     private static List<String> check(ModelRule rule, String elements, boolean followUp) {

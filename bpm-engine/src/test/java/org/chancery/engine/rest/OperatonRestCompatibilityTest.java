@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.chancery.engine.Engine;
-import org.chancery.engine.EngineRestEndpoint;
+import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.ErrandServiceFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.testkit.Suite;

@@ -12,7 +12,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineRestEndpoint;
+import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.OrganisationFixture;
 import org.chancery.engine.OrganisationService.Department;
 import org.chancery.engine.OrganisationService.Position;

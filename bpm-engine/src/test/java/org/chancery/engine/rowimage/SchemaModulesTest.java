@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 class SchemaModulesTest {
 
     private static GatedSchema complete;
-    private static GatedSchema changedRatings;
-    private static GatedSchema withoutRatings;
+    private static GatedSchema changedNotifications;
+    private static GatedSchema withoutNotifications;
 
     @BeforeAll
     static void loadSchemas() throws SQLException {
@@ -29,10 +29,10 @@ class SchemaModulesTest {
                 Statement statement = connection.createStatement()) {
             new SchemaInstaller().create(connection);
             complete = GatedSchema.load(connection);
-            statement.execute("alter table CH_RATING add column A_ bigint");
-            changedRatings = GatedSchema.load(connection);
-            statement.execute("drop table CH_RATING");
-            withoutRatings = GatedSchema.load(connection);
+            statement.execute("alter table CH_NOTICE add column A_ bigint");
+            changedNotifications = GatedSchema.load(connection);
+            statement.execute("drop table CH_NOTICE, CH_NOTICE_OUTBOX, CH_CONTACT");
+            withoutNotifications = GatedSchema.load(connection);
         }
     }
 
@@ -40,21 +40,21 @@ class SchemaModulesTest {
     void addingOrRemovingAModuleKeepsOtherImagesReadableAndInOrder() {
         String[] tables = {"CH_STAFF", "CH_TWIN_ACCESS", "CH_ALERT", "ACT_RU_TASK", "CH_MODEL_TEXT", "CH_DEVICE"};
 
-        assertThat(read(withoutRatings, write(complete, tables))).containsExactly(tables);
-        assertThat(read(complete, write(withoutRatings, tables))).containsExactly(tables);
-        assertThat(withoutRatings.moduleFingerprint(SchemaModules.CORE, 1))
+        assertThat(read(withoutNotifications, write(complete, tables))).containsExactly(tables);
+        assertThat(read(complete, write(withoutNotifications, tables))).containsExactly(tables);
+        assertThat(withoutNotifications.moduleFingerprint(SchemaModules.CORE, 1))
                 .isEqualTo(complete.moduleFingerprint(SchemaModules.CORE, 1));
     }
 
     @Test
     void imagesOfAMissingOrDifferentModuleAreRejected() {
-        byte[] images = write(complete, "CH_CASE", "CH_RATING");
+        byte[] images = write(complete, "CH_CASE", "CH_NOTICE");
 
-        assertThat(read(complete, images)).containsExactly("CH_CASE", "CH_RATING");
-        for (GatedSchema other : List.of(withoutRatings, changedRatings)) {
+        assertThat(read(complete, images)).containsExactly("CH_CASE", "CH_NOTICE");
+        for (GatedSchema other : List.of(withoutNotifications, changedNotifications)) {
             assertThatThrownBy(() -> read(other, images))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("module 'ratings'");
+                    .hasMessageContaining("module 'notifications'");
         }
     }
 

@@ -17,7 +17,7 @@ class ScenarioLanguageTest {
     @EnumSource(ScenarioSentence.class)
     void eachWordingThatTheHelpShowsIsReadAsItsOwnSentence(ScenarioSentence sentence) {
         for (String language : List.of("en", "zh")) {
-            for (String wording : sentence.templates(language)) {
+            for (String wording : sentence.wording().templates(language)) {
                 String line = wording.replaceAll("<(date time|日期 时间)>", "2026-01-05 09:00")
                         .replaceAll("<[^>]+>", "7");
                 assertThat(new ScenarioScript(line).lines())

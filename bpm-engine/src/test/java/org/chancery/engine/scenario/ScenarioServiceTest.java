@@ -18,7 +18,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ScenarioService.Failure;
@@ -74,7 +74,7 @@ class ScenarioServiceTest {
                         true),
                 LEDGER,
                 KEYS);
-        scenarios = node.workbench().scenarios();
+        scenarios = node.service(ScenarioService.class);
     }
 
     @AfterAll

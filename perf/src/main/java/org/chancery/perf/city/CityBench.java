@@ -1,5 +1,6 @@
 package org.chancery.perf.city;
 
+import org.chancery.engine.CityCaseService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,7 +144,7 @@ public final class CityBench {
         long confirmed = finalStages.stream()
                 .filter(command -> command.stage() == DeviceCommand.Stage.CONFIRMED)
                 .count();
-        Optional<Effect> effect = scenario.engine().city().cityCases().effects(CaseService.MAX_RESULTS).stream()
+        Optional<Effect> effect = scenario.engine().service(CityCaseService.class).effects(CaseService.MAX_RESULTS).stream()
                 .filter(published -> published.caseNumber().equals(number))
                 .findFirst();
         List<ConformanceFinding> findings = scenario.conformanceFindings();

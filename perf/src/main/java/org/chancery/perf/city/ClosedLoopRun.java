@@ -1,5 +1,7 @@
 package org.chancery.perf.city;
 
+import org.chancery.engine.AlertService;
+import org.chancery.engine.CityCaseService;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +20,7 @@ import org.chancery.engine.AlertService.Alert;
 import org.chancery.engine.CityCaseService.CityCase;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.LedgerNode;
@@ -99,8 +101,8 @@ final class ClosedLoopRun implements AutoCloseable {
     }
 
     private void refresh() {
-        engine.city().alerts().listActive(AUDITOR, Optional.empty()).forEach(alert -> alerts.put(alert.id(), alert));
-        cases = engine.city().cityCases().cases(AUDITOR, Optional.empty());
+        engine.service(AlertService.class).listActive(AUDITOR, Optional.empty()).forEach(alert -> alerts.put(alert.id(), alert));
+        cases = engine.service(CityCaseService.class).cases(AUDITOR, Optional.empty());
     }
 
     Duration elapsedAt(Instant moment) {

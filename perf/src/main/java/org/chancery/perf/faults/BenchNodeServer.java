@@ -12,7 +12,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.ShardedEngine;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.ledger.LedgerNode;

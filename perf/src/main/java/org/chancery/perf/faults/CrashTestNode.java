@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.PostgresServer;

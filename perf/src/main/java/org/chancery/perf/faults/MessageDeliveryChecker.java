@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.ShardedEngine;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.verify.MerkleHasher;
 
 /**

@@ -1,5 +1,6 @@
 package org.chancery.perf.gate;
 
+import org.chancery.engine.DraftService;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -53,12 +54,11 @@ public final class BacktestBench {
             System.out.printf(
                     "%d cases of %d records each made in %.0f s%n",
                     cases, RegistrationWorkload.TRANSACTIONS, secondsSince(start));
-            ModelFiles active = engine.workbench()
-                    .drafts()
+            ModelFiles active = engine.service(DraftService.class)
                     .files(ANALYST, new ModelRevisionRef.DeployedVersion(BusinessRegistrationBundle.KEY, 1));
             ModelFiles stricter = active.with(Map.of(
                     TABLE, active.texts().get(TABLE).replace(" 70<", " 50<").replace("..70)", "..50)")));
-            BacktestService backtests = engine.workbench().backtests();
+            BacktestService backtests = engine.service(BacktestService.class);
             measure(backtests, "a threshold changed, first run", stricter, cases);
             measure(backtests, "unchanged", active, cases);
             measure(backtests, "a threshold changed", stricter, cases);

@@ -98,7 +98,7 @@ public final class NotificationBench {
     }
 
     private void prepare(Engine engine) throws InterruptedException {
-        notifications = engine.backOffice().notifications();
+        notifications = engine.service(NotificationService.class);
         load = new RegistrationWorkload(engine.cases(), engine.tasks());
         for (int client = 0; client < APPLICANTS; client++) {
             Actor applicant = RegistrationWorkload.founder(client);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ServiceBundle;
@@ -24,12 +24,10 @@ import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.perf.MachineInfo;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.processes.est.BusinessRegistrationChecks;
-import org.chancery.processes.evl.ServiceRatingBundle;
 import org.chancery.rules.LegalClock;
 
 /**
- * Times the business registration scenarios, from call to coverage report, on a node that also has service rating
- * deployed.
+ * Times the business registration scenarios, from call to coverage report.
  */
 public final class ScenariosBench {
 
@@ -46,7 +44,7 @@ public final class ScenariosBench {
                 "engine-1",
                 new EngineConfig.Database.Memory(),
                 Clock.systemUTC(),
-                List.of(ServiceRatingBundle.bundle(legalClock), registration),
+                List.of( registration),
                 BusinessRegistrationChecks.all(Clock.systemUTC(), legalClock),
                 true);
         Path directory = Files.createTempDirectory("chancery-scenarios");
@@ -54,7 +52,7 @@ public final class ScenariosBench {
         try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("bench.example/main", directory));
                 Engine engine = EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys())) {
             measure(
-                    engine.workbench().scenarios(),
+                    engine.service(ScenarioService.class),
                     ModelFiles.read(registration.resources()).with(registration.scenarios()));
         } finally {
             try (Stream<Path> all = Files.walk(directory)) {

@@ -13,7 +13,6 @@ import org.chancery.engine.ModelDiffService.Severity;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.modeldiff.ModelFilesDiff;
 import org.chancery.processes.est.BusinessRegistrationBundle;
-import org.chancery.processes.evl.ServiceRatingBundle;
 import org.chancery.rules.TestCalendar;
 import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * Mutates the bundled models at random, with code that is independent of the diff. Every change must be reported, no
  * semantic change may be classed as cosmetic, and reformatting must not count as a change.
  */
-class ModelDiffPropertyTest {
+public class ModelDiffPropertyTest {
 
     private static final int ROUNDS = Integer.getInteger("chancery.rounds", 100);
 
@@ -30,22 +29,22 @@ class ModelDiffPropertyTest {
     private final Random random = new Random(seed);
 
     @Test
-    void everyProcessChangeIsReported() throws Exception {
+    public void everyProcessChangeIsReported() throws Exception {
         mutate(".bpmn");
     }
 
     @Test
-    void everyDecisionChangeIsReported() throws Exception {
+    public void everyDecisionChangeIsReported() throws Exception {
         mutate(".dmn");
     }
 
     @Test
-    void everyFormChangeIsReported() throws Exception {
+    public void everyFormChangeIsReported() throws Exception {
         mutate(".form");
     }
 
     @Test
-    void anotherSpellingIsNoChange() throws Exception {
+    public void anotherSpellingIsNoChange() throws Exception {
         Map<String, String> reformatted = new HashMap<>();
         for (String suffix : List.of(".bpmn", ".dmn", ".form")) {
             for (Map.Entry<String, String> file :
@@ -89,11 +88,7 @@ class ModelDiffPropertyTest {
         return suffix.equals(".form") ? new JsonModelMutator(text, random) : new XmlModelMutator(text, random);
     }
 
-    private static ModelFiles shipped() {
-        return ModelFiles.read(BusinessRegistrationBundle.bundle(TestCalendar.legalClock())
-                        .resources())
-                .with(ModelFiles.read(ServiceRatingBundle.bundle(TestCalendar.legalClock())
-                                .resources())
-                        .texts());
+    /** Returns the models to mutate. A feature that ships its own overrides this. */
+protected ModelFiles shipped() { return ModelFiles.read(BusinessRegistrationBundle.bundle(TestCalendar.legalClock()).resources());
     }
 }

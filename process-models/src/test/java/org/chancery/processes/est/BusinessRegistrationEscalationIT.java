@@ -108,7 +108,7 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
         Actor admin = actor("p-admin", "city", Role.ADMINISTRATOR);
         // The operator role makes every case visible but grants no control over its clock.
         Actor chief = new Actor("p-chief", "amr", Set.of(Role.SUPERVISOR, Role.PROCESS_OPERATOR), Set.of("amr"));
-        OrganisationService organisation = engine.backOffice().organisation();
+        OrganisationService organisation = engine.organisation();
         RETRY.run(() -> organisation.enrol(List.of(chief)));
         RETRY.run(() ->
                 organisation.saveDepartment(admin, new OrganisationService.Department("all", "amr", "All", Set.of())));
@@ -143,7 +143,7 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
         assertThat(watchlist(Watchlist.LATE)).contains(number);
         assertThat(lateCount()).isEqualTo(late);
         Set<String> task = Set.of(task(LI, number).id());
-        assertThat(engine.backOffice().inboxes().rows(LI, task))
+        assertThat(engine.inboxes().rows(LI, task))
                 .extracting(InboxService.Row::urgency)
                 .containsExactly(InboxService.Urgency.OVERDUE);
     }
@@ -175,13 +175,12 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
 
     private static void suspend(String number, boolean suspended) {
         Actor operator = actor("p-operator", "it", Role.PROCESS_OPERATOR);
-        RETRY.run(() -> engine.backOffice()
-                .processAdmin()
+        RETRY.run(() -> engine.processAdmin()
                 .setCaseSuspended(operator, number, suspended, ProcessAdminService.Reason.MAINTENANCE));
     }
 
     private static long lateCount() {
-        return engine.backOffice().statistics().openCases(HEAD).stream()
+        return engine.service(StatisticsService.class).openCases(HEAD).stream()
                 .mapToLong(StatisticsService.OpenCases::late)
                 .sum();
     }
@@ -194,7 +193,7 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
                 new OrganisationService.Department(code, "amr", "District", Set.of(district));
         OrganisationService.Position position =
                 new OrganisationService.Position(code, code, "Head", Set.of("amr"), Set.of());
-        OrganisationService organisation = engine.backOffice().organisation();
+        OrganisationService organisation = engine.organisation();
         RETRY.run(() -> organisation.enrol(List.of(head)));
         RETRY.run(() -> organisation.saveDepartment(administrator, department));
         RETRY.run(() -> organisation.savePosition(administrator, position));

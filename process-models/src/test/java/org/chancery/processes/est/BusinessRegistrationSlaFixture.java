@@ -17,7 +17,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.SlaService;
 import org.chancery.engine.SlaService.SlaStatus;
 import org.chancery.engine.SlaService.WaitState;
@@ -177,7 +177,7 @@ abstract class BusinessRegistrationSlaFixture {
     }
 
     static SlaService sla() {
-        return engine.backOffice().sla();
+        return engine.sla();
     }
 
     static Actor actor(String person, String organisation, Role role) {

@@ -1,5 +1,6 @@
 package org.chancery.processes.est;
 
+import org.chancery.engine.DraftService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -39,9 +40,8 @@ final class RegistrationHistoryAssertions {
                 .allSatisfy(rerun ->
                         assertThat(rerun.finding()).as("%s", rerun).isEqualTo(DecisionReevaluation.Finding.SAME));
 
-        BacktestService backtests = engine.workbench().backtests();
-        ModelFiles unchanged = engine.workbench()
-                .drafts()
+        BacktestService backtests = engine.service(BacktestService.class);
+        ModelFiles unchanged = engine.service(DraftService.class)
                 .files(AUDITOR, new ModelRevisionRef.DeployedVersion(BusinessRegistrationBundle.KEY, 1));
         String run = backtests.start(
                 AUDITOR,

@@ -1,5 +1,14 @@
 package org.chancery.processes.scenario;
 
+import org.chancery.engine.ModelFiles;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.chancery.engine.ScenarioService;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import java.util.Arrays;
+import org.chancery.engine.command.ServiceProxies;
+import org.chancery.engine.command.ServiceCall;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -21,10 +30,9 @@ import org.chancery.engine.BusinessCalendar;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.FieldValidator;
 import org.chancery.engine.NotificationService;
-import org.chancery.engine.RatingService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.RetryingClient;
@@ -108,11 +116,7 @@ public final class ScenarioEngineFixture implements AutoCloseable {
         this.uniqueFields = uniqueFields;
         scenario++;
         driver = new ScenarioDriver(new ScenarioEnvironment(
-                engine.models(),
-                ScenarioCallInterceptor.wrap(CaseService.class, engine.cases(), this::interceptCaseCall),
-                ScenarioCallInterceptor.wrap(UserTaskService.class, engine.tasks(), this::interceptTaskCall),
-                engine.backOffice().decorate(this::withRetry),
-                engine.city().cityCases(),
+                new ServiceProxies(type -> type, this::intercept),
                 engine.processEngine(),
                 engine.ledger(),
                 calendar,
@@ -122,9 +126,13 @@ public final class ScenarioEngineFixture implements AutoCloseable {
                 retry::run));
     }
 
-    private <T> T withRetry(Class<T> serviceType, T target) {
-        return ScenarioCallInterceptor.wrap(serviceType, target, (method, arguments, call) -> retry.call(call));
-    }
+private Object intercept(ServiceCall call) {
+Object[] arguments = call.arguments().toArray();
+Supplier<Object> target = () -> new ServiceCall(call.service(), call.method(), Arrays.asList(arguments)).invokeOn(engine.service(call.service()));
+if (call.service() == CaseService.class) { return interceptCaseCall(call.method().getName(), arguments, target); }
+return call.service() == UserTaskService.class ? interceptTaskCall(call.method().getName(), arguments, target) : retry.call(target);
+}
+
 
     private Object interceptCaseCall(String method, Object[] arguments, Supplier<Object> target) {
         if (method.equals("start")) {
@@ -170,6 +178,24 @@ public final class ScenarioEngineFixture implements AutoCloseable {
                 .toList();
     }
 
+/** Runs the scenarios of a service in the current Maven module as an analyst would, and asserts that all pass. */
+    public static ScenarioService.Report runShipped(Engine engine, ServiceBundle service) throws IOException {
+        try (Stream<Path> listing =
+                Files.list(Path.of("src/main/resources/org/chancery/processes", service.name(), "scenarios"))) {
+            assertThat(listing.map(file -> file.getFileName().toString()))
+                    .as("each file is shipped")
+                    .isSubsetOf(service.scenarios().keySet());
+        }
+        ModelFiles files = ModelFiles.read(service.resources()).with(service.scenarios());
+        ScenarioService.Report report = engine.service(ScenarioService.class).run(UngatedEngineFixture.ANALYST, files);
+        assertThat(report.results())
+                .hasSameSizeAs(scenarios(service))
+                .allSatisfy(
+                        result -> assertThat(result.failure()).as(result.file()).isEmpty());
+        return report;
+    }
+
+
     /** Returns the default business registration application used by scenarios. */
     public static Map<String, Object> defaultApplication() {
         return ScenarioScript.findSharedDefaults(BusinessRegistrationBundle.bundle(TestCalendar.legalClock())
@@ -187,6 +213,10 @@ public final class ScenarioEngineFixture implements AutoCloseable {
                 .isEmpty();
     }
 
+/** Continues the current scenario with these lines. */
+public void continueWith(String lines) { assertThat(new ScenarioInterpreter(driver, bundle.name(), Optional.empty()).run(new ScenarioScript(lines))).isEmpty(); }
+
+
     public void setTime(Instant now) {
         driver.setTime(now);
     }
@@ -197,10 +227,6 @@ public final class ScenarioEngineFixture implements AutoCloseable {
 
     public void complete(String who, String step, Map<String, Object> values) {
         driver.complete(who, step, values);
-    }
-
-    public void rate(RatingService.Grade grade, String comment, String phone) {
-        driver.rate(grade, comment, phone);
     }
 
     /** Returns the case's latest notification. */

@@ -3,18 +3,15 @@ package org.chancery.processes.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService;
@@ -25,7 +22,6 @@ import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.processes.city.CityServiceBundles;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.processes.est.BusinessRegistrationChecks;
-import org.chancery.processes.evl.ServiceRatingBundle;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
@@ -38,7 +34,6 @@ class ShippedScenariosTest {
     private static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Actor.Role.ANALYST), Set.of());
     private static final LegalClock LEGAL = TestCalendar.legalClock();
     private static final ServiceBundle REGISTRATION_SERVICE = BusinessRegistrationBundle.bundle(LEGAL);
-    private static final ServiceBundle RATING_SERVICE = ServiceRatingBundle.bundle(LEGAL);
 
     private static Engine engine;
 
@@ -50,7 +45,7 @@ class ShippedScenariosTest {
                 "engine-1",
                 new EngineConfig.Database.Memory(),
                 clock,
-                List.of(RATING_SERVICE, REGISTRATION_SERVICE),
+                List.of( REGISTRATION_SERVICE),
                 BusinessRegistrationChecks.all(clock, LEGAL),
                 false);
         engine = EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
@@ -63,7 +58,7 @@ class ShippedScenariosTest {
 
     @Test
     void businessRegistrationScenariosPassAndCoverEveryPath() throws IOException {
-        ScenarioService.Report report = run(REGISTRATION_SERVICE);
+        ScenarioService.Report report = ScenarioEngineFixture.runShipped(engine, REGISTRATION_SERVICE);
         assertThat(report.reached().forFile("est.bpmn").ids())
                 .containsExactlyElementsOf(
                         report.reachable().forFile("est.bpmn").ids());
@@ -73,18 +68,11 @@ class ShippedScenariosTest {
     }
 
     @Test
-    void serviceRatingScenariosPassWithBusinessRegistrationActive() throws IOException {
-        assertThat(run(RATING_SERVICE).reached().parts())
-                .extracting(Part::file)
-                .containsOnly("evl.bpmn", "evl-screening.dmn");
-    }
-
-    @Test
     void cityScenariosPassAndCoverEveryPath() throws IOException {
         for (ServiceBundle service : CityServiceBundles.bundles(LEGAL)) {
-            assertThat(engine.workbench().checks().check(ANALYST, ModelFiles.read(service.resources())))
+            assertThat(engine.service(ModelCheckService.class).check(ANALYST, ModelFiles.read(service.resources())))
                     .isEqualTo(new ModelCheckService.Result(List.of(), List.of()));
-            ScenarioService.Report report = run(service);
+            ScenarioService.Report report = ScenarioEngineFixture.runShipped(engine, service);
             String process = service.name() + ".bpmn";
             assertThat(report.reached().forFile(process).ids())
                     .containsExactlyElementsOf(
@@ -109,23 +97,7 @@ class ShippedScenariosTest {
                 due by law 2026-12-02 close
                 """));
         ScenarioService.Report report =
-                engine.workbench().scenarios().run(ANALYST, files, Set.of("own.scenario"), (result, left) -> true);
+                engine.service(ScenarioService.class).run(ANALYST, files, Set.of("own.scenario"), (result, left) -> true);
         assertThat(report.results().getFirst().failure()).isEmpty();
-    }
-
-    private static ScenarioService.Report run(ServiceBundle service) throws IOException {
-        try (Stream<Path> listing =
-                Files.list(Path.of("src/main/resources/org/chancery/processes", service.name(), "scenarios"))) {
-            assertThat(listing.map(file -> file.getFileName().toString()))
-                    .as("each file is shipped")
-                    .isSubsetOf(service.scenarios().keySet());
-        }
-        ModelFiles files = ModelFiles.read(service.resources()).with(service.scenarios());
-        ScenarioService.Report report = engine.workbench().scenarios().run(ANALYST, files);
-        assertThat(report.results())
-                .hasSameSizeAs(ScenarioEngineFixture.scenarios(service))
-                .allSatisfy(
-                        result -> assertThat(result.failure()).as(result.file()).isEmpty());
-        return report;
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.console.api;
 
+import org.chancery.engine.ReleaseService;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Clock;
 import java.time.Instant;
@@ -38,7 +39,7 @@ class EffectiveModelController {
         Instant now = clock.instant();
         Proof proof = at.map(text -> QueryTimeParser.parse(text, time.zone(), now))
                 .orElse(Optional.of(now))
-                .flatMap(moment -> engine.workbench().releases().proveActiveVersion(service, moment))
+                .flatMap(moment -> engine.service(ReleaseService.class).proveActiveVersion(service, moment))
                 .orElseThrow(() -> new EngineException.NotFound("model", service));
         Optional<PublicRelease> release = proof.period().release();
         return new EffectiveModel(

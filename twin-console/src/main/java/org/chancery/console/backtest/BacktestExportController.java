@@ -1,5 +1,6 @@
 package org.chancery.console.backtest;
 
+import org.chancery.engine.BacktestService;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.chancery.console.reports.CsvBuilder;
@@ -33,7 +34,7 @@ class BacktestExportController {
 
     @GetMapping("/exports/backtest.csv")
     ResponseEntity<byte[]> cases(@RequestParam String run) {
-        List<CaseResult> cases = engine.workbench().backtests().cases(CurrentUser.actor(), run);
+        List<CaseResult> cases = engine.service(BacktestService.class).cases(CurrentUser.actor(), run);
         CsvBuilder csv =
                 new CsvBuilder().row("case", "filed", "verdict", "kind", "subject", "before", "after", "doubt", "fact");
         for (CaseResult one : cases) {

@@ -20,7 +20,7 @@ public record ProcessAdminContext(
         Engine engine, ModelTextCache texts, ErrorMessages errors, DisplayNameResolver people, DateTimeFormats time) {
 
     public ProcessAdminService adminService() {
-        return engine.backOffice().processAdmin();
+        return engine.processAdmin();
     }
 
     /** Returns the service's title, or its key if it has none. */

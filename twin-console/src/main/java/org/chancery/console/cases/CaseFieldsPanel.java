@@ -11,15 +11,15 @@ import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.CaseService;
 
 /** Shows the data entered and decided in a case, as far as the user may see it. */
-class CaseFieldsPanel extends Section {
+public class CaseFieldsPanel extends Section {
 
     private final transient ModelTextCache texts;
 
-    CaseFieldsPanel(ModelTextCache texts) {
+    public CaseFieldsPanel(ModelTextCache texts) {
         this.texts = texts;
     }
 
-    void show(CaseService.View view) {
+    public void show(CaseService.View view) {
         List<CaseService.Field> fields = view.fields();
         removeAll();
         add(new H2(getTranslation("case.facts")));
@@ -30,7 +30,7 @@ class CaseFieldsPanel extends Section {
         add(fieldList(view.definitionId(), fields));
     }
 
-    KeyValueList fieldList(String definitionId, List<CaseService.Field> fields) {
+    public KeyValueList fieldList(String definitionId, List<CaseService.Field> fields) {
         FieldValueFormatter values =
                 new FieldValueFormatter(texts.get(definitionId, getLocale()), this::getTranslation);
         KeyValueList list = new KeyValueList();

@@ -1,5 +1,7 @@
 package org.chancery.console.cases;
 
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Collection;
@@ -37,16 +39,12 @@ record CaseStepFormatter(
             "assigned",
             "delegated",
             "stood-in",
-            "twin-read",
             "defects-notice",
             "incident",
             "incident-resolved",
             "status",
             "decision",
             "deadlines",
-            "rated",
-            "rating-settled",
-            "alert-case-opened",
             "clock-paused",
             "clock-resumed",
             "clock-lapsed",
@@ -71,7 +69,7 @@ record CaseStepFormatter(
             case "started" -> elements.isStartVisible(step.element());
             case "completed", "passed" -> elements.isEndVisible(step.element());
             case "cancelled" -> elements.isCancellationVisible(step.element());
-            default -> InterventionFormatter.isIntervention(step) || BUSINESS_TRANSITIONS.contains(step.transition());
+            default -> InterventionFormatter.isIntervention(step) || BUSINESS_TRANSITIONS.contains(step.transition()) || EngineModules.collect(EngineModule::caseEventTypes).contains(step.transition());
         };
     }
 

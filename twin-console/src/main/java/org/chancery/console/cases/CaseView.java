@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.ConsoleModule;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -17,7 +18,6 @@ import org.chancery.console.city.CaseEvidencePanel;
 import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.erasures.ApplicantErasurePanel;
 import org.chancery.console.erasures.ErasureFormatter;
-import org.chancery.console.ratings.ApplicantRatingPanel;
 import org.chancery.console.security.CurrentUser;
 import org.chancery.console.security.DisplayNameResolver;
 import org.chancery.console.shell.AbstractConsoleView;
@@ -74,8 +74,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
     private final transient ErrorMessages errors;
     private transient UnsentReasons unsentReasons = new UnsentReasons();
     private final ApplicantErasurePanel erasurePanel;
-    private final ApplicantRatingPanel rating;
-    private final RatedCasePanel rated;
+    private final transient List<ConsoleModule.CasePanel> modulePanels;
     private final CaseEvidencePanel evidence;
     private transient ViewState shown;
     private String number = "";
@@ -93,7 +92,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
             SlaPanelFactory slaPanels,
             DocumentPanelFactory documentPanels,
             CaseEvidenceController evidencePanels,
-            UiChangeBroadcaster live) {
+            UiChangeBroadcaster live, List<ConsoleModule> modules) {
         super("case.title");
         this.engine = engine;
         this.texts = texts;
@@ -108,8 +107,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         this.documentPanels = documentPanels;
         this.certificationPanel = new CertificationPanel(time);
         this.certificationSection = new Section(certificationPanel);
-        this.rating = new ApplicantRatingPanel(engine, errors);
-        this.rated = new RatedCasePanel(engine, texts, time, H2::new);
+        this.modulePanels = modules.stream().flatMap(module -> module.casePanels().stream()).toList();
         this.evidence = evidencePanels.panel(H2::new);
         this.erasurePanel = new ApplicantErasurePanel(engine, errors, erasures);
         addClassNames("wide", "case-page");
@@ -125,9 +123,9 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
                 back,
                 historyBanner,
                 header,
-                clock,
-                rating,
-                rated,
+                clock);
+modulePanels.forEach(panel -> getElement().appendChild(panel.getElement()));
+add(
                 where,
                 evidence,
                 certificationSection,
@@ -171,8 +169,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         CaseService.View view = at == NOW
                 ? engine.cases().view(CurrentUser.actor(), number)
                 : engine.cases().view(CurrentUser.actor(), number, at);
-        rating.show(view.summary(), at == NOW);
-        rated.show(number);
+        modulePanels.forEach(panel -> panel.show(view.summary(), at == NOW));
         List<CaseService.Step> steps = engine.cases().auditTrail(CurrentUser.actor(), number);
         List<UserTaskService.Task> userTasks =
                 at == NOW ? engine.tasks().inbox(CurrentUser.actor(), number) : List.of();

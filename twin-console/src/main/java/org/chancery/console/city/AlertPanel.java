@@ -83,7 +83,7 @@ class AlertPanel extends CityDetailPanel {
     }
 
     private AlertService alerts() {
-        return context.engine().city().alerts();
+        return context.engine().service(AlertService.class);
     }
 
     private Optional<Alert> findCleared(String id) {

@@ -165,8 +165,7 @@ class CityActionBar extends Div {
                     return new Form(
                             List.of(reason),
                             () -> context.engine()
-                                    .city()
-                                    .cityCases()
+                                    .service(CityCaseService.class)
                                     .open(
                                             context.actor(),
                                             service,

@@ -1,5 +1,6 @@
 package org.chancery.console.city;
 
+import org.chancery.engine.CityCaseService;
 import static org.chancery.console.city.CityViewModel.hint;
 
 import com.vaadin.flow.component.Component;
@@ -105,7 +106,7 @@ class CityEntityPanel extends CityDetailPanel {
     private Div accessLog(CityViewModel view, MapFeature feature) {
         CityFormatter formatter = view.formatter();
         List<Div> lines =
-                context.engine().city().cityCases().accesses(context.actor(), feature.id(), MAX_ACCESSES).stream()
+                context.engine().service(CityCaseService.class).accesses(context.actor(), feature.id(), MAX_ACCESSES).stream()
                         .filter(access -> view.situation().hasOccurred(access.at()))
                         .map(access -> CityViewModel.box(
                                 "city-step",

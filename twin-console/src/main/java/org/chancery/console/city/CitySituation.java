@@ -38,7 +38,7 @@ record CitySituation(
     private static final int MAX_EFFECTS = 50;
 
     static CitySituation load(CityMapSnapshotCache snapshots, Engine engine, Actor actor, Optional<Instant> asOf) {
-        CityServices services = engine.city();
+        CityServices services = CityServices.of(engine);
         Ledger ledger = engine.ledger();
         CityMapSnapshot snapshot = snapshots.get(actor, asOf);
         Map<String, AlertService.HistoryEntry> attentionRequests = asOf.isPresent()

@@ -1,5 +1,7 @@
 package org.chancery.console.city;
 
+import org.chancery.engine.AlertService;
+import org.chancery.engine.CityCaseService;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.util.List;
@@ -53,9 +55,9 @@ class MapLayerController {
         CityMapSnapshot snapshot = snapshots.get(actor, time);
         Stream<Map<String, Object>> features;
         if (name.equals(ALERTS)) {
-            features = engine.city().alerts().listActive(actor, time).stream().map(alert -> toFeature(alert, snapshot));
+            features = engine.service(AlertService.class).listActive(actor, time).stream().map(alert -> toFeature(alert, snapshot));
         } else if (name.equals(MapLayer.CASES.key())) {
-            features = engine.city().cityCases().cases(actor, time).stream().map(open -> toFeature(open, snapshot));
+            features = engine.service(CityCaseService.class).cases(actor, time).stream().map(open -> toFeature(open, snapshot));
         } else {
             MapLayer layer = MapLayer.fromKey(name).orElseThrow(() -> new EngineException.NotFound("layer", name));
             features = snapshot.inLayer(layer)

@@ -1,5 +1,6 @@
 package org.chancery.console.devices;
 
+import org.chancery.engine.CityServices;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -52,7 +53,7 @@ public class DevicesView extends AbstractConsoleView implements BeforeEnterObser
         super("devices.title");
         this.context = Optional.ofNullable(twins.getIfAvailable())
                 .map(twin -> new DeviceViewContext(
-                        CurrentUser.actor(), engine.city(), twin, people, time, errors, getLocale()));
+                        CurrentUser.actor(), CityServices.of(engine), twin, people, time, errors, getLocale()));
         addClassNames("wide", "devices");
         if (context.isPresent()) {
             live.poll(POLL_INTERVAL, this, () -> context.ifPresent(this::update));

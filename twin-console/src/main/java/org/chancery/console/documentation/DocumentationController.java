@@ -46,7 +46,7 @@ class DocumentationController {
             @PathVariable String named, @PathVariable String format, @RequestParam(defaultValue = "zh") String language)
             throws InterruptedException {
         Actor actor = CurrentUser.actor();
-        DraftService drafts = engine.workbench().drafts();
+        DraftService drafts = engine.service(DraftService.class);
         ModelRevisionRef ref =
                 ModelRevisionRef.parse(named).orElseThrow(() -> new EngineException.NotFound("definition", named));
         ModelFiles files = drafts.files(actor, ref);

@@ -37,7 +37,7 @@ class DocumentDownloadController {
     @GetMapping("/documents/{number}/{id}")
     void document(@PathVariable String number, @PathVariable String id, HttpServletResponse response)
             throws IOException {
-        Content content = engine.backOffice().documents().content(CurrentUser.actor(), number, id);
+        Content content = engine.documents().content(CurrentUser.actor(), number, id);
         ContentDisposition.Builder disposition =
                 INLINE_TYPES.contains(content.type()) ? ContentDisposition.inline() : ContentDisposition.attachment();
         response.setContentType(content.type().mediaType());

@@ -52,7 +52,7 @@ public final class DocumentPanelFactory {
     }
 
     DocumentService documentService() {
-        return engine.backOffice().documents();
+        return engine.documents();
     }
 
     /** Returns a line with the person, their organisation and the time. */

@@ -1,5 +1,6 @@
 package org.chancery.console.effects;
 
+import org.chancery.engine.CityCaseService;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -43,7 +44,7 @@ public class CityEffectsView extends AbstractConsoleView {
             return;
         }
         try {
-            List<Effect> effects = engine.city().cityCases().effects(MAX_EFFECTS);
+            List<Effect> effects = engine.service(CityCaseService.class).effects(MAX_EFFECTS);
             add(effects.isEmpty() ? emptyState("effects.none") : summary(effects));
             effects.forEach(effect -> add(effectSection(effect, twin, time)));
         } catch (EngineException error) {

@@ -1,5 +1,6 @@
 package org.chancery.console.erasures;
 
+import org.chancery.engine.HouseholdService;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BiFunction;
 import org.chancery.console.security.CurrentUser;
@@ -32,7 +33,7 @@ class ErasureCertificateController {
 
     @GetMapping("/receipts/erasures/households/{id}")
     ResponseEntity<byte[]> ofHousehold(@PathVariable String id) {
-        return download(id, engine.city().households()::certificate);
+        return download(id, engine.service(HouseholdService.class)::certificate);
     }
 
     private static ResponseEntity<byte[]> download(String id, BiFunction<Actor, String, Receipt> certificate) {

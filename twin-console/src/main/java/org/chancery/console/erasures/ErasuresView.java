@@ -1,5 +1,6 @@
 package org.chancery.console.erasures;
 
+import org.chancery.engine.CityServices;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Key;
 import com.vaadin.flow.component.UI;
@@ -115,7 +116,7 @@ public class ErasuresView extends AbstractConsoleView implements BeforeEnterObse
                 detail.add(new DataSubjectsPanel(engine, errors, formatter, number.getValue()));
             } else if (!device.getValue().isBlank() && twin.isPresent()) {
                 detail.add(new HouseholdErasurePanel(
-                        engine.city(), twin.get(), time, errors, formatter, device.getValue()));
+                        CityServices.of(engine), twin.get(), time, errors, formatter, device.getValue()));
             }
         } catch (EngineException error) {
             detail.add(errors.banner(error, getLocale()));
@@ -124,7 +125,7 @@ public class ErasuresView extends AbstractConsoleView implements BeforeEnterObse
     }
 
     private HouseholdService households() {
-        return engine.city().households();
+        return engine.service(HouseholdService.class);
     }
 
     private void refresh() {

@@ -72,7 +72,7 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
             UiChangeBroadcaster live) {
         super(titleKey());
         this.engine = engine;
-        this.inboxService = engine.backOffice().inboxes();
+        this.inboxService = engine.inboxes();
         this.panels = panels;
         this.errors = errors;
         this.formatter = new InboxFormatter(texts, models, time, people, clock, getLocale());
@@ -288,7 +288,7 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
 
         /** Returns the candidates for reassignment. The engine checks their eligibility for each task. */
         private List<String> colleagues() {
-            return engine.backOffice().organisation().chart(CurrentUser.actor()).members().stream()
+            return engine.organisation().chart(CurrentUser.actor()).members().stream()
                     .filter(member -> member.onDuty() && !Collections.disjoint(member.groups(), choices.departments()))
                     .map(OrganisationService.Member::personId)
                     .sorted(Comparator.comparing(formatter::person))

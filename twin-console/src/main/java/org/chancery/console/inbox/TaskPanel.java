@@ -47,7 +47,7 @@ class TaskPanel extends Div {
 
     private void show(UserTaskService.Detail detail) {
         UserTaskService.Task task = detail.task();
-        handling = context.engine.backOffice().organisation().taskPermissions(CurrentUser.actor(), task.id());
+        handling = context.engine.organisation().taskPermissions(CurrentUser.actor(), task.id());
         Component handover = context.organisationContext().handoverPanel(task.id(), handling, listener::onFinished);
         Div work = new Div(feedback, assigneeBar(task), handover, form(detail));
         Div sidebar = context.sidebar(task);
@@ -94,7 +94,7 @@ class TaskPanel extends Div {
             return form;
         }
         TaskDraftControl draft =
-                new TaskDraftControl(context.engine.backOffice().documents(), context.errors, context.time, detail);
+                new TaskDraftControl(context.engine.documents(), context.errors, context.time, detail);
         FormPanel form = new FormPanel(
                 context.errors,
                 detail.form(),

@@ -1,10 +1,11 @@
 package org.chancery.console.inbox;
 
+import java.util.List;
+import org.chancery.console.shell.ConsoleModule;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import java.util.Locale;
 import org.chancery.console.cases.CaseProgressPanel;
-import org.chancery.console.cases.RatedCasePanel;
 import org.chancery.console.city.CaseEvidenceController;
 import org.chancery.console.city.CaseEvidencePanel;
 import org.chancery.console.documents.DocumentPanelFactory;
@@ -33,6 +34,7 @@ public final class TaskPanelFactory {
     private final UiChangeBroadcaster live;
     private final DisplayNameResolver people;
     private final MessageBundles messages;
+private final List<ConsoleModule> modules;
 
     public TaskPanelFactory(
             Engine engine,
@@ -44,7 +46,8 @@ public final class TaskPanelFactory {
             DocumentPanelFactory documentPanels,
             CaseEvidenceController evidencePanels,
             SlaPanelFactory slaPanels,
-            UiChangeBroadcaster live) {
+            UiChangeBroadcaster live, List<ConsoleModule> modules) {
+this.modules = modules;
         this.slaPanels = slaPanels;
         this.engine = engine;
         this.texts = texts;
@@ -62,7 +65,7 @@ public final class TaskPanelFactory {
     }
 
     OrganisationViewContext organisationContext() {
-        return new OrganisationViewContext(engine.backOffice().organisation(), errors, people, messages);
+        return new OrganisationViewContext(engine.organisation(), errors, people, messages);
     }
 
     /** Creates the sidebar of a task form: the case's diagram, documents, comments and history. */
@@ -71,12 +74,11 @@ public final class TaskPanelFactory {
         sidebar.addClassName("task-beside");
         if (!task.caseNumber().isEmpty()) {
             CaseProgressPanel progress = new CaseProgressPanel(engine, texts, time, people, live, task.caseNumber());
-            RatedCasePanel rated = new RatedCasePanel(engine, texts, time, H3::new);
-            rated.show(task.caseNumber());
+            modules.forEach(module -> sidebar.add(module.taskPanels(task.caseNumber())));
             CaseEvidencePanel evidence = evidencePanels.panel(H3::new);
             evidence.show(task.caseNumber());
             sidebar.add(
-                    rated, evidence, progress, documentPanels.create(task.caseNumber(), H3::new), progress.history());
+                    evidence, progress, documentPanels.create(task.caseNumber(), H3::new), progress.history());
         }
         return sidebar;
     }

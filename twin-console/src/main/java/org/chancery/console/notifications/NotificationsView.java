@@ -57,7 +57,7 @@ public class NotificationsView extends AbstractConsoleView implements BeforeEnte
             ErrorMessages errors,
             UiChangeBroadcaster live) {
         super("notices.title");
-        this.notifications = engine.backOffice().notifications();
+        this.notifications = engine.service(NotificationService.class);
         this.formatter = formatter;
         this.texts = texts;
         this.errors = errors;

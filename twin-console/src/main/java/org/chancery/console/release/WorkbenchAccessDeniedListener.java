@@ -42,7 +42,7 @@ class WorkbenchAccessDeniedListener implements VaadinServiceInitListener {
 
     private void record(Actor actor) {
         try {
-            engine.workbench().releases().recordDeniedAttempt(actor, ReleaseService.EntryPoint.SCREEN);
+            engine.service(ReleaseService.class).recordDeniedAttempt(actor, ReleaseService.EntryPoint.SCREEN);
         } catch (EngineException error) { // access is denied regardless
             LOG.warn("Failed to record a denied workbench access: {}", error.toString());
         }

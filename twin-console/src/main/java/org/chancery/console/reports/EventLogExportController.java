@@ -39,7 +39,7 @@ record EventLogExportController(Engine engine, ModelTextCache texts, DateTimeFor
             HttpServletResponse response)
             throws IOException {
         Actor actor = CurrentUser.actor();
-        ProcessMiningService mining = engine.workbench().processMining();
+        ProcessMiningService mining = engine.service(ProcessMiningService.class);
         ReportRange range = ReportRange.parse(window, clock.instant(), time.zone());
         Selection selection = new Selection(service, model, range.period());
         // checks permission while an error status can still be sent

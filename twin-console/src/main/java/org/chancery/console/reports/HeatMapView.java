@@ -66,7 +66,7 @@ public class HeatMapView extends AbstractReportView {
                 ? ReportRange.parse(ReportWindow.MINUTES.code, clock.instant(), time.zone())
                 : addRangeFilter(clock.instant());
         Period period = range.period();
-        StatisticsService statistics = engine.backOffice().statistics();
+        StatisticsService statistics = engine.service(StatisticsService.class);
         report.load(
                 () -> Stream.concat(Stream.of(version), other.stream())
                         .map(one -> statistics.steps(actor, one.key(), one.sha256(), period))

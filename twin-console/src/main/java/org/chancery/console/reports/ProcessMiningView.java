@@ -57,7 +57,7 @@ public class ProcessMiningView extends AbstractReportView {
 
     private void renderVersion(Version version) {
         Actor actor = CurrentUser.actor();
-        ProcessMiningService mining = engine.workbench().processMining();
+        ProcessMiningService mining = engine.service(ProcessMiningService.class);
         ReportRange range = addRangeFilter(clock.instant());
         Selection selection = new Selection(version.key(), version.sha256(), range.period());
         report.loadWithProgress(

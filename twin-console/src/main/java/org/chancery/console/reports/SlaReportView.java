@@ -1,5 +1,6 @@
 package org.chancery.console.reports;
 
+import org.chancery.engine.StatisticsService;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.html.Div;
@@ -62,7 +63,7 @@ public class SlaReportView extends AbstractReportView {
         ReportWindow window = addWindowFilter();
         List<Period> slots = window.slots(clock.instant(), time.zone());
         report.load(
-                () -> SlaReport.load(engine.backOffice().statistics(), actor, slots),
+                () -> SlaReport.load(engine.service(StatisticsService.class), actor, slots),
                 data -> new Div(openSection(data, service), closedSection(data, service, window)),
                 periodMessage(
                         new Period(slots.getFirst().from(), slots.getLast().until())));

@@ -124,7 +124,7 @@ class StatisticsExportController {
     }
 
     private StatisticsService statistics() {
-        return engine.backOffice().statistics();
+        return engine.service(StatisticsService.class);
     }
 
     private static CsvBuilder withHeader(String columns) {

@@ -42,7 +42,7 @@ public class AccountView extends AbstractConsoleView {
         Section recent = new Section(new H2(t("account.recent")), new Paragraph(t("account.recent.text")));
         recent.setId("recent");
         try {
-            recent.add(recentLoginsTable(engine.backOffice().logins(), new LoginAuditCells(this, getLocale(), time)));
+            recent.add(recentLoginsTable(engine.logins(), new LoginAuditCells(this, getLocale(), time)));
         } catch (EngineException error) {
             recent.add(errors.banner(error, getLocale()));
         }

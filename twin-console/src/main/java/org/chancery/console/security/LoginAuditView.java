@@ -72,7 +72,7 @@ public class LoginAuditView extends AbstractConsoleView implements BeforeEnterOb
             ErrorMessages errors,
             DateTimeFormats time) {
         super("logins.title");
-        this.logins = engine.backOffice().logins();
+        this.logins = engine.logins();
         this.journal = journal;
         this.people = people;
         this.errors = errors;

@@ -3,7 +3,6 @@ package org.chancery.console.security;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
-import org.chancery.engine.BackOfficeServices;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
@@ -32,9 +31,9 @@ class LoginConfiguration {
 
     @Bean
     LoginAuditBuffer loginJournal(Engine engine, AccountStore accounts, Clock clock) {
-        LoginService logins = engine.backOffice().logins();
+        LoginService logins = engine.logins();
         String node = engine.ledger().messaging().map(ClusterMessaging::self).orElse("engine-1");
-        LoginAuditBuffer journal = new LoginAuditBuffer(report -> record(report, engine.backOffice()), node, clock);
+        LoginAuditBuffer journal = new LoginAuditBuffer(report -> record(report, engine), node, clock);
         accounts.setFederatedLookup(person -> journal.findFederatedAccount(person)
                 .or(() -> findFederatedAccount(logins, person))
                 .map(FederatedAccounts::fromJson));
@@ -42,10 +41,10 @@ class LoginConfiguration {
     }
 
     /** Also enrols federated users as staff, as they are not in the accounts file. Both commands are idempotent. */
-    private static void record(LoginService.Report report, BackOfficeServices backOffice) {
-        backOffice.logins().record(report);
+    private static void record(LoginService.Report report, Engine engine) {
+        engine.logins().record(report);
         if (!report.federatedAccounts().isEmpty()) {
-            backOffice
+            engine
                     .organisation()
                     .enrol(report.federatedAccounts().stream()
                             .map(federated -> FederatedAccounts.fromJson(federated.account())
@@ -72,7 +71,7 @@ class LoginConfiguration {
             Clock clock,
             Environment environment,
             @Value("${server.servlet.session.timeout}") Duration idle) {
-        LoginService logins = engine.backOffice().logins();
+        LoginService logins = engine.logins();
         return new LoginTicketService(
                 engine.ledger().cipher(),
                 accounts,
@@ -115,6 +114,6 @@ class LoginConfiguration {
     @Bean
     PasskeyService passkeys(
             Engine engine, AccountStore accounts, LoginTicketService tickets, LoginSessionRegistry open, Clock clock) {
-        return new PasskeyService(engine.backOffice().logins(), accounts, tickets, open, clock);
+        return new PasskeyService(engine.logins(), accounts, tickets, open, clock);
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import org.chancery.console.shell.ConsoleModule;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -51,7 +52,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         NO_GRANT
     }
 
-    public LoginView(Environment environment, LoginProperties settings, PasskeyService passkeys) {
+    public LoginView(Environment environment, LoginProperties settings, PasskeyService passkeys, List<ConsoleModule> modules) {
         super("login.title");
         this.passkeys = passkeys;
         addClassName("login");
@@ -61,7 +62,8 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         add(new H1(t("login.title")), errorArea, form, alternativeMethods(settings.provider()));
         Paragraph check = new Paragraph(new Anchor("verify", t("login.verify")));
         check.addClassName("hint");
-        add(check, new Paragraph(new Anchor("ratings", t("rate.public"))));
+        add(check);
+modules.stream().flatMap(module -> module.publicLinks().stream()).forEach(link -> add(new Paragraph(new Anchor(link.path(), t(link.key())))));
         if (environment.getProperty("chancery.city.enabled", Boolean.class, false)) {
             add(new Paragraph(new Anchor("city/effects", t("effects.title"))));
         }

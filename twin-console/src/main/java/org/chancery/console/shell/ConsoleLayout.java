@@ -1,5 +1,8 @@
 package org.chancery.console.shell;
 
+import java.util.List;
+import org.chancery.engine.NotificationService;
+import org.chancery.engine.CityServices;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.applayout.AppLayout;
 import com.vaadin.flow.component.applayout.DrawerToggle;
@@ -27,7 +30,7 @@ public class ConsoleLayout extends AppLayout {
     private final transient AuthenticationContext session;
 
     public ConsoleLayout(
-            AuthenticationContext session, Engine engine, ShardRegistry shards, UiChangeBroadcaster live, Clock clock) {
+            AuthenticationContext session, Engine engine, ShardRegistry shards, UiChangeBroadcaster live, Clock clock, List<ConsoleModule> modules) {
         this.session = session;
         UserAccount account = CurrentUser.get().account();
         setPrimarySection(Section.NAVBAR);
@@ -39,7 +42,7 @@ public class ConsoleLayout extends AppLayout {
             right.addComponentAsFirst(new IntegrityAlertLink(shards, live));
         }
         if (account.roles().contains(Role.CITY_OPERATOR)) {
-            right.addComponentAsFirst(new CityAttentionLink(engine.city(), clock, live));
+            right.addComponentAsFirst(new CityAttentionLink(CityServices.of(engine), clock, live));
         }
         addToNavbar(
                 skipButton(),
@@ -48,15 +51,15 @@ public class ConsoleLayout extends AppLayout {
                 right);
         KeyboardShortcutsDialog help = new KeyboardShortcutsDialog();
         addToNavbar(help); // not in the drawer, which would hide it when closed
-        NavigationMenu navigation = new NavigationMenu(account.roles())
+        NavigationMenu navigation = new NavigationMenu(account.roles(), modules)
                 .withBadge(
                         "notices",
                         () -> new UnreadCountBadge(
-                                engine.backOffice().notifications()::unreadCount, "notices.unread", live))
+                                engine.service(NotificationService.class)::unreadCount, "notices.unread", live))
                 .withBadge(
                         "mentions",
                         () -> new UnreadCountBadge(
-                                engine.backOffice().documents()::unreadMentions, "papers.mentions.unread", live));
+                                engine.documents()::unreadMentions, "papers.mentions.unread", live));
         addToDrawer(userInfo(account), navigation, help.openButton());
     }
 

@@ -1,5 +1,7 @@
 package org.chancery.console.shell;
 
+import java.util.stream.Stream;
+import org.chancery.engine.EngineModules;
 import com.vaadin.flow.i18n.I18NProvider;
 import java.text.MessageFormat;
 import java.util.List;
@@ -23,6 +25,10 @@ public final class MessageBundles implements I18NProvider {
     public MessageBundles(List<String> bundles) {
         this.bundles = List.copyOf(bundles);
     }
+
+/** Returns the base names of the bundles of the console, the engine and the installed modules. */
+public static List<String> installed() { return Stream.concat(Stream.of("org.chancery.console.messages"), EngineModules.messageBundles().stream()).toList(); }
+
 
     @Override
     public List<Locale> getProvidedLocales() {

@@ -1,5 +1,7 @@
 package org.chancery.console.shell;
 
+import java.util.stream.Stream;
+import org.chancery.console.shell.NavigationItem.Group;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Actor.Role.ANALYST;
 import static org.chancery.engine.Actor.Role.APPLICANT;
@@ -32,7 +34,7 @@ import org.chancery.engine.Actor.Role;
 class NavigationMenu extends Nav implements AfterNavigationObserver {
 
     /** One item per page. If two items share a path, the first that matches the user applies. */
-    static final List<Item> ITEMS = List.of(
+    static final List<NavigationItem> ITEMS = List.of(
             item("city.title", "city", Group.WORK, "map", CITY_OPERATOR),
             item("nav.apply", "apply", Group.WORK, "apply", APPLICANT),
             item("nav.mine", "cases", Group.WORK, "case", APPLICANT),
@@ -71,8 +73,7 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
             item("devices.title", "devices", Group.TRUST, "key", CITY_OPERATOR, AUDITOR, ADMINISTRATOR),
             item("nav.shards", "shards", Group.TRUST, "layers", ADMINISTRATOR),
             item("nav.account", "account", Group.PERSONAL, "key", Role.values()),
-            item("nav.verify", "verify", Group.TRUST, "receipt", Role.values()),
-            item("nav.ratings", "ratings", Group.TRUST, "star", Role.values()));
+            item("nav.verify", "verify", Group.TRUST, "receipt", Role.values()));
 
     /** The start page for each role. The first entry that matches one of the user's roles applies. */
     static final List<Map.Entry<Role, String>> HOMES = List.of(
@@ -87,25 +88,13 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
 
     private static final int MAX_SHORTCUTS = 9;
 
-    /** The menu groups, in display order. */
-    enum Group {
-        WORK,
-        SUPERVISION,
-        PROCESSES,
-        TRUST,
-        PERSONAL
-    }
-
-    /** @param icon an icon name from icons.css */
-    record Item(String key, String path, Group group, String icon, Set<Role> roles) {}
-
     private final LinkedHashMap<String, Anchor> links = new LinkedHashMap<>();
 
-    NavigationMenu(Set<Role> roles) {
+    NavigationMenu(Set<Role> roles, List<ConsoleModule> modules) {
         addClassNames("navigation", "dense");
         setAriaLabel(getTranslation("nav.label"));
-        List<Item> shown = itemsFor(roles);
-        shown.stream().map(Item::group).distinct().forEach(group -> {
+        List<NavigationItem> shown = itemsFor(roles, modules);
+        shown.stream().map(NavigationItem::group).distinct().forEach(group -> {
             Paragraph name = new Paragraph(getTranslation("nav.group." + group));
             name.setId("nav-" + group);
             UnorderedList list = new UnorderedList();
@@ -115,17 +104,17 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
         });
     }
 
-    private static Item item(String key, String path, Group group, String icon, Role... roles) {
-        return new Item(key, path, group, icon, Set.of(roles));
+    private static NavigationItem item(String key, String path, Group group, String icon, Role... roles) {
+        return new NavigationItem(key, path, group, icon, Set.of(roles));
     }
 
-    static List<Item> itemsFor(Set<Role> roles) {
-        Map<String, Item> byPath = new LinkedHashMap<>();
-        ITEMS.stream()
+    static List<NavigationItem> itemsFor(Set<Role> roles, List<ConsoleModule> modules) {
+        Map<String, NavigationItem> byPath = new LinkedHashMap<>();
+        Stream.concat(ITEMS.stream(), modules.stream().flatMap(module -> module.navigationItems().stream()))
                 .filter(item -> !Collections.disjoint(item.roles(), roles))
                 .forEach(item -> byPath.putIfAbsent(item.path(), item));
         return byPath.values().stream()
-                .sorted(Comparator.comparing(Item::group))
+                .sorted(Comparator.comparing(NavigationItem::group))
                 .toList();
     }
 
@@ -137,7 +126,7 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
                 .orElse("ledger");
     }
 
-    private Anchor link(Item item) {
+    private Anchor link(NavigationItem item) {
         Anchor link = new Anchor(item.path(), getTranslation(item.key()));
         link.getElement().setAttribute("data-icon", item.icon());
         links.put(item.path(), link);

@@ -1,5 +1,6 @@
 package org.chancery.console.workbench;
 
+import org.chancery.engine.DraftService;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -41,12 +42,11 @@ class ModelExportController {
     ResponseEntity<byte[]> archive(@RequestParam String edition) throws IOException {
         ModelRevisionRef ref =
                 ModelRevisionRef.parse(edition).orElseThrow(() -> new EngineException.NotFound("model", edition));
-        ModelFiles files = engine.workbench().drafts().files(CurrentUser.actor(), ref);
+        ModelFiles files = engine.service(DraftService.class).files(CurrentUser.actor(), ref);
         String name = switch (ref) {
             case ModelRevisionRef.DeployedVersion version -> version.service() + "-v" + version.version();
             case ModelRevisionRef.DraftRevision revision ->
-                engine.workbench()
-                                .drafts()
+                engine.service(DraftService.class)
                                 .get(CurrentUser.actor(), revision.draft())
                                 .service()
                         + "-draft-r" + revision.revision();

@@ -29,7 +29,7 @@ public record WorkbenchContext(
         UiChangeBroadcaster live) {
 
     public WorkbenchServices workbench() {
-        return engine.workbench();
+        return WorkbenchServices.of(engine);
     }
 
     /** Returns whether the UI offers draft editing. The engine enforces permissions. */

@@ -87,7 +87,7 @@ public final class AlertRuleEngine implements AutoCloseable {
             TwinConfig config, Engine engine, TwinJournal journal, TwinReadModel readModel, KnowledgeGraph graph) {
         this.config = config;
         this.engine = engine;
-        this.services = engine.city();
+        this.services = CityServices.of(engine);
         this.journal = journal;
         this.readModel = readModel;
         this.deploymentDeadline = config.clock().instant().plus(DEPLOYMENT_GRACE);

@@ -1,5 +1,6 @@
 package org.chancery.twin.workers;
 
+import org.chancery.engine.CityCaseService;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -36,7 +37,7 @@ public record CaseArtifactResolver(Engine engine, TwinReadModel readModel) {
 
     private Stream<CaseArtifact> findReferenced(
             String caseNumber, String variable, CaseArtifact.Kind kind, String collection) {
-        return engine.city().cityCases().valueHistory(caseNumber, variable).stream()
+        return engine.service(CityCaseService.class).valueHistory(caseNumber, variable).stream()
                 .map(hash -> new CaseArtifact(kind, hash.text(), hash.since(), loadText(collection, hash.text())));
     }
 

@@ -63,7 +63,7 @@ public final class TwinJobWorker implements AutoCloseable {
     private String lastLoggedError = "";
 
     public TwinJobWorker(Engine engine, TwinJournal journal, List<TwinJobHandler> handlers) {
-        this.cityCases = engine.city().cityCases();
+        this.cityCases = engine.service(CityCaseService.class);
         this.journal = journal;
         this.handlers =
                 handlers.stream().collect(Collectors.toUnmodifiableMap(TwinJobHandler::topic, handler -> handler));

@@ -21,7 +21,6 @@ import org.chancery.engine.ClusterNodeService;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.NotificationService;
-import org.chancery.engine.RatingService;
 import org.chancery.ledger.LedgerStatus;
 import org.junit.jupiter.api.Test;
 
@@ -67,8 +66,6 @@ class ConsoleMessagesTest {
                         keys("role.", Actor.Role.values()),
                         keys("notification.", NotificationService.Kind.values()),
                         keys("delivery.", NotificationService.DeliveryStatus.values()),
-                        keys("grade.", RatingService.Grade.values()),
-                        keys("exclusion.", RatingService.Exclusion.values()),
                         keys("availability.", EngineAvailability.values()),
                         keys("erasure.ground.", ErasureService.LegalBasis.values()),
                         keys("erasure.state.", ErasureService.State.values()),

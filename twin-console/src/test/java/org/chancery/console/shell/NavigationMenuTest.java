@@ -28,7 +28,7 @@ class NavigationMenuTest {
                         .map(JavaClass::reflect)
                         .forEach(view -> views.put(
                                 view.getAnnotation(Route.class).value().replaceAll("/:\\w+\\?.*", ""), view));
-        for (NavigationMenu.Item item : NavigationMenu.ITEMS) {
+        for (NavigationItem item : NavigationMenu.ITEMS) {
             assertThat(views).containsKey(item.path());
             RolesAllowed admitted = views.get(item.path()).getAnnotation(RolesAllowed.class);
             if (admitted != null) {
@@ -62,8 +62,8 @@ class NavigationMenuTest {
     }
 
     private static List<String> paths(Set<Role> roles) {
-        return NavigationMenu.itemsFor(roles).stream()
-                .map(NavigationMenu.Item::path)
+        return NavigationMenu.itemsFor(roles, List.of()).stream()
+                .map(NavigationItem::path)
                 .toList();
     }
 }

@@ -31,7 +31,7 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaService;
 import org.chancery.engine.SlaService.SlaStatus;
@@ -118,7 +118,7 @@ class SlaReferenceCasesIT {
 
     private static void applyEvent(Event event) {
         CLOCK.set(event.at());
-        SlaService slaService = engine.backOffice().sla();
+        SlaService slaService = engine.sla();
         String number = NUMBERS.get(event.id());
         switch (event.verb()) {
             case "started" ->

@@ -24,11 +24,10 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.AlertService;
 import org.chancery.engine.AlertService.Alert;
 import org.chancery.engine.CityCaseService;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.TextHash;
 import org.chancery.engine.fixtures.InMemoryLedger;
@@ -87,7 +86,7 @@ class AlertRuleEngineTest {
                 new EngineConfig("engine-1", database, CLOCK, services, Map.of(), true),
                 new InMemoryLedger(),
                 new InMemorySubjectKeyStore());
-        alerts = engine.city().alerts();
+        alerts = engine.service(AlertService.class);
         twin = TwinFixture.start(directory.resolve("twin"), CLOCK);
         graph = new JenaKnowledgeGraph(twin.journal(), twin.readModel(TWIN));
         startRuleEngine();
@@ -171,7 +170,7 @@ class AlertRuleEngineTest {
         String corridor = createCorridor("lasting");
         reportTraffic("lasting", 70, 5);
         Alert alert = awaitAlertWithCase(corridor);
-        CityCaseService cityCases = engine.city().cityCases();
+        CityCaseService cityCases = engine.service(CityCaseService.class);
         cityCases.fetchAndLock(Set.of("twin-wait"), Duration.ofMinutes(1), 100).stream()
                 .filter(job -> alert.caseNumber().equals(Optional.of(job.caseNumber())))
                 .forEach(job -> cityCases.complete(job, Map.of()));
@@ -218,7 +217,7 @@ class AlertRuleEngineTest {
             };
         });
         Engine standby =
-                stub(Engine.class, (self, method, arguments) -> new CityServices(null, alerts, starting, null));
+                stub(Engine.class, (self, method, arguments) -> Map.of(AlertService.class, alerts, CityCaseService.class, starting).get(arguments[0]));
         TwinJournal following = stub(
                 TwinJournal.class,
                 (self, method, arguments) -> method.getName().equals("subscribe") ? (AutoCloseable) () -> {} : false);

@@ -24,7 +24,7 @@ import org.chancery.engine.CityCaseService.Job;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineNode;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.TextHash;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.InMemoryLedger;
@@ -75,10 +75,10 @@ class CityCasesTest {
                 Map.of(),
                 false);
         engine = (EngineNode) EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
-        cityCases = engine.city().cityCases();
+        cityCases = engine.service(CityCaseService.class);
         checker = engine.newConformanceChecker();
         city = new CityJobFixture(data.resolve("twin"), clock);
-        handlers = city.handlers(engine.city()).stream()
+        handlers = city.handlers(CityServices.of(engine)).stream()
                 .collect(Collectors.toMap(TwinJobHandler::topic, handler -> handler));
     }
 

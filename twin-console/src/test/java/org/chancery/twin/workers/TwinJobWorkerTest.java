@@ -14,7 +14,6 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.Job;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.twin.TwinJournal;
@@ -192,7 +191,7 @@ class TwinJobWorkerTest {
                 change.complete((Runnable) arguments[0]);
                 return (AutoCloseable) () -> {};
             }
-            return new CityServices(null, null, cityCases, null);
+            return cityCases;
         });
     }
 

@@ -130,7 +130,7 @@ class BpmnLinterTest {
     }
 
     private static ModelCheckService.Result check(ModelFiles files) {
-        return fixture.services.services().workbench().checks().check(ANALYST, files);
+        return fixture.services.services().service(ModelCheckService.class).check(ANALYST, files);
     }
 
     private static ModelFiles files(String model) {

@@ -1,0 +1,77 @@
+package org.chancery.engine.node;
+
+import org.chancery.engine.cases.PublicReasonValidator;
+import java.sql.Connection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.RowRestoration;
+import org.chancery.engine.cluster.RestorationService;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.register.RegisterRepository;
+import org.operaton.bpm.engine.impl.util.ClockUtil;
+
+/**
+ * Records the {@code rows-restored} transition, which belongs to no case. It contains the {@code node}, the row counts
+ * in {@code tables}, the reason ({@code ground}), and either a {@code role} or {@code by} = {@code operator}. The list
+ * of {@code rows} is committed to and stored in the private part, because row keys could link the records of a case.
+ */
+final class DefaultRestorationService implements RestorationService {
+
+    private static final String REGISTER = "rows-restored";
+
+    private final TransactionRunner transactions;
+
+    DefaultRestorationService(TransactionRunner transactions) {
+        this.transactions = transactions;
+    }
+
+    @Override
+    public void recordByAdministrator(Actor administrator, RowRestoration restoration) {
+        if (!administrator.hasRole(Actor.Role.ADMINISTRATOR)) {
+            throw new EngineException.NotPermitted("integrity.administrators-only", Map.of());
+        }
+        ActorContext.runAs(
+                administrator,
+                () -> transactions.run(connection ->
+                        insertIfAbsent(connection, restoration, "role", Actor.Role.ADMINISTRATOR.name())));
+    }
+
+    @Override
+    public void recordByOperator(RowRestoration restoration) {
+        transactions.run(connection -> insertIfAbsent(connection, restoration, "by", "operator"));
+    }
+
+    private static boolean insertIfAbsent(
+            Connection connection, RowRestoration restoration, String member, String value) {
+        boolean inserted =
+                new RegisterRepository(connection).putIfAbsent(REGISTER, restoration.id(), restoration.node());
+        if (inserted) {
+            CaseEventRecorder.annotate(connection, transition(restoration).with(member, value));
+        }
+        return inserted;
+    }
+
+    private static BusinessTransition transition(RowRestoration restoration) {
+        Map<String, Long> tables = restoration.rows().stream()
+                .collect(Collectors.groupingBy(RowRestoration.Row::table, TreeMap::new, Collectors.counting()));
+        List<Map<String, Object>> rows = restoration.rows().stream()
+                .map(row -> Map.<String, Object>of(
+                        "table", row.table(),
+                        "key", row.key(),
+                        "columns", row.columns()))
+                .toList();
+        return new BusinessTransition(
+                        "rows-restored", ClockUtil.getCurrentTime().toInstant())
+                .with("node", restoration.node())
+                .with("tables", tables)
+                .with("ground", PublicReasonValidator.validateFormat(restoration.ground()))
+                .withPrivateValue("rows", rows);
+    }
+}

@@ -1,2 +1,0 @@
-/** Applicants' ratings of ended cases (好差评). */
-package org.chancery.engine.rating;

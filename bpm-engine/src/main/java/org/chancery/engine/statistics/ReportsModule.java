@@ -1,0 +1,23 @@
+package org.chancery.engine.statistics;
+
+import org.chancery.engine.processmining.CrossShardProcessMiningService;
+import org.chancery.engine.StatisticsService;
+import org.chancery.engine.processmining.DefaultProcessMiningService;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.ProcessMiningService;
+import org.chancery.engine.module.ServiceExtension;
+/** Provides statistics and process mining. */
+public final class ReportsModule implements ServiceExtension {
+
+
+
+@Override
+public String id() { return "reports"; }
+
+@Override
+public void register(ModuleContext c) {
+c.services().register(StatisticsService.class, new DefaultStatisticsService(c.transactions(), c.models(), c.clock()), CrossShardStatisticsService.class);
+c.services().register(ProcessMiningService.class, new DefaultProcessMiningService(c.shard().name(), c.ledger(), c.decryptor(), c.transactions(), c.models()), CrossShardProcessMiningService.class);
+}
+
+}

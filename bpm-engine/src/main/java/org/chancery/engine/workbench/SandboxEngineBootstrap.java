@@ -1,0 +1,54 @@
+package org.chancery.engine.workbench;
+
+import org.chancery.engine.shard.ShardCoordinator;
+import org.chancery.engine.node.EngineBootstrap;
+import java.util.Optional;
+import java.util.function.Function;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.sandbox.SandboxServiceLayer;
+import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.shard.ShardReplica;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.SubjectKeyStore;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.operaton.bpm.engine.impl.cfg.ProcessEnginePlugin;
+
+/** Assembles a node's usual services for a sandbox engine, with one shard and no background threads. */
+final class SandboxEngineBootstrap implements SandboxServiceLayer {
+
+    private final ShardContext shard;
+    private final EngineBootstrap bootstrap;
+
+    SandboxEngineBootstrap(EngineConfig config, SubjectKeyStore keys) {
+        shard = ShardContext.standalone(config.clock());
+        bootstrap = new EngineBootstrap(config, keys, shard);
+    }
+
+    @Override
+    public ProcessEnginePlugin plugin() {
+        return bootstrap.plugin();
+    }
+
+    @Override
+    public SandboxServiceLayer.Services open(
+            ProcessEngineConfigurationImpl engine, Ledger ledger, Function<Leaf, Optional<PrivatePart>> decryptor) {
+        EngineBootstrap.Components components =
+                bootstrap.open(engine, ledger, decryptor, name -> Optional.empty(), Optional::empty);
+        components.leaderTasks().close(); // stop the threads; background tasks are run manually
+        components.prefetcher().close();
+        shard.replicas()
+                .add(new ShardReplica(
+                        shard.name(),
+                        new TransactionRunner(engine),
+                        components.models(),
+                        ledger,
+                        decryptor,
+                        () -> ledger.head().size(),
+                        components.services().service(ShardCoordinator.class)));
+        return new SandboxServiceLayer.Services(
+                components.services(), components.models(), components.leaderTasks()::runOnCallerThread);
+    }
+}

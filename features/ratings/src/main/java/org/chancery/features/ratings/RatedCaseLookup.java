@@ -1,0 +1,37 @@
+package org.chancery.features.ratings;
+
+import java.sql.Connection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.chancery.engine.Actor;
+import org.chancery.engine.CaseService;
+import org.chancery.features.ratings.RatingService.RatedCase;
+import org.chancery.engine.UserTaskService;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+
+/**
+ * Gives the hotline a summary of the rated case, without access to the case itself. A hotline comment or document there
+ * would show the clerks which case was rated.
+ *
+ * @param facts supplies a case's fields, except personal data and departments' internal notes
+ */
+record RatedCaseLookup(
+        UserTaskService tasks, BiFunction<Connection, CaseEntity, List<CaseService.Field>> facts) {
+
+    Optional<RatedCase> find(Connection connection, Actor actor, String followUp) {
+        CaseRepository cases = new CaseRepository(connection);
+        return new RatingRepository(connection)
+                .findByFollowUp(followUp)
+                .filter(rated -> isHandling(actor, cases.findByNumber(followUp).orElseThrow(), cases))
+                .flatMap(rated -> cases.findByNumber(rated.caseNumber()))
+                .map(file -> new RatedCase(file.summary(), file.definitionId(), facts.apply(connection, file)));
+    }
+
+    private boolean isHandling(Actor actor, CaseEntity followUp, CaseRepository cases) {
+        return !followUp.applicant().equals(actor.personId())
+                && cases.findAccessVeto(followUp, actor).isEmpty()
+                && !tasks.inbox(actor, followUp.number()).isEmpty();
+    }
+}

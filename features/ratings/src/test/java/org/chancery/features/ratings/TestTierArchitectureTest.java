@@ -1,0 +1,11 @@
+package org.chancery.features.ratings;
+
+import org.chancery.ledger.LedgerNode;
+import org.chancery.console.ConsoleFixture;
+import org.junit.jupiter.api.Test;
+import org.chancery.testkit.TestTierRules;
+class TestTierArchitectureTest {
+
+@Test
+void testsFollowTheTierRules() { TestTierRules.forModuleOf(getClass()).expensive(LedgerNode.class, ConsoleFixture.class).check(0); }
+}

@@ -1,0 +1,22 @@
+package org.chancery.console.shell;
+
+import org.chancery.engine.Actor;
+import java.util.Set;
+/**
+ * An entry of the console's menu.
+ *
+ * @param key the message key of its text
+ * @param icon an icon name from icons.css
+ * @param roles who sees the entry; the view checks its own roles
+ */
+public record NavigationItem(String key, String path, Group group, String icon, Set<Actor.Role> roles) {
+
+    /** The menu groups, in display order. */
+    public enum Group {
+        WORK,
+        SUPERVISION,
+        PROCESSES,
+        TRUST,
+        PERSONAL
+    }
+}
