@@ -44,6 +44,7 @@
     <ratis.version>3.3.0</ratis.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <canonicalization.version>1.1</canonicalization.version>
+    <picocli.version>4.7.7</picocli.version>
     <zstd.version>1.5.7-4</zstd.version>
     <jsqlparser.version>5.4</jsqlparser.version>
     <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
@@ -149,6 +150,11 @@
         <groupId>io.github.erdtman</groupId>
         <artifactId>java-json-canonicalization</artifactId>
         <version>${canonicalization.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>

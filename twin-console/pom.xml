@@ -12,6 +12,7 @@
   <description>The web console, its composition root, and later the city twin.</description>
 
   <properties>
+    <start-class>org.chancery.cli.ChanceryCommand</start-class>
     <spring-boot.repackage.skip>false</spring-boot.repackage.skip>
     <spring-boot.run.skip>false</spring-boot.run.skip>
   </properties>
@@ -94,6 +95,10 @@
       <groupId>io.github.openhtmltopdf</groupId>
       <artifactId>openhtmltopdf-pdfbox</artifactId>
       <version>${openhtmltopdf.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jsoup</groupId>

@@ -79,7 +79,7 @@ public class Application implements AppShellConfigurator {
      * Creates the node type that the data directory specifies: with engine and console, or
      * {@linkplain LogOnlyConfiguration log-only}.
      */
-    static SpringApplication node() {
+    public static SpringApplication node() {
         SpringApplication application = new SpringApplication();
         application.addListeners(
                 new StartupDiagnostics.DemoLoopbackCheck(),
@@ -100,16 +100,6 @@ public class Application implements AppShellConfigurator {
                             LogOnlyConfiguration.appliesTo(properties)
                                     ? LogOnlyConfiguration.class
                                     : Application.class));
-        }
-    }
-
-    public static void main(String[] arguments) {
-        try {
-            node().run(arguments);
-        } catch (RuntimeException failure) {
-            StartupDiagnostics.describe(failure)
-                    .ifPresentOrElse(line -> System.err.println("chancery: " + line), failure::printStackTrace);
-            System.exit(1);
         }
     }
 }

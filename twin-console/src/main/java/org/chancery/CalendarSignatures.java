@@ -14,20 +14,20 @@ import org.chancery.rules.CalendarFile;
  *
  * @param data the directory whose {@code officers.vkey} lists the officers
  */
-record CalendarSignatures(Path data) {
+public record CalendarSignatures(Path data) {
 
-    static final int REQUIRED_SIGNERS = 2;
+    public static final int REQUIRED_SIGNERS = 2;
 
     boolean isApproved(CalendarFile file) {
         return countSigners(file) >= REQUIRED_SIGNERS;
     }
 
-    long countSigners(CalendarFile file) {
+    public long countSigners(CalendarFile file) {
         return OfficerSignatures.count(data.resolve("officers.vkey"), note(file), file.signatures());
     }
 
     /** Appends one signature line per officer and returns the updated file. */
-    static CalendarFile sign(Path file, List<LogKeyAdmin.Officer> officers) throws IOException {
+    public static CalendarFile sign(Path file, List<LogKeyAdmin.Officer> officers) throws IOException {
         CalendarFile.read(file);
         if (!Files.readString(file).endsWith("\n")) {
             Files.writeString(file, "\n", StandardOpenOption.APPEND);

@@ -10,7 +10,6 @@ import org.chancery.ledger.LedgerStatus;
  */
 final class LedgerCatchUp {
 
-    static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long POLL_INTERVAL_MILLIS = 50;
 
     private LedgerCatchUp() {}

@@ -25,7 +25,10 @@ import org.chancery.ledger.SubjectKeyStore;
  * @param caughtUp whether its ledger is known to hold all committed entries; if not, it must not be used for
  *     comparisons
  */
-record OfflineShard(String name, Ledger ledger, EngineConfig config, SubjectKeyStore keys, boolean caughtUp) {
+public record OfflineShard(String name, Ledger ledger, EngineConfig config, SubjectKeyStore keys, boolean caughtUp) {
+
+    /** The default maximum wait for a shard's quorum. */
+    public static final Duration QUORUM_TIMEOUT = Duration.ofSeconds(60);
 
     /**
      * Returns the main shard, then the others by name. The others are awaited in parallel, since many may lack a quorum
@@ -33,7 +36,7 @@ record OfflineShard(String name, Ledger ledger, EngineConfig config, SubjectKeyS
      *
      * @param timeout the quorum timeout for each shard name
      */
-    static List<OfflineShard> openAll(
+    public static List<OfflineShard> openAll(
             LedgerNode ledgerNode, ChanceryProperties properties, Function<String, Duration> timeout)
             throws InterruptedException {
         Ledger main = ledgerNode.ledger();
@@ -83,7 +86,7 @@ record OfflineShard(String name, Ledger ledger, EngineConfig config, SubjectKeyS
     }
 
     /** Returns the directory of the shard's H2 database, relative to the data directory. */
-    String databaseDirectory() {
+    public String databaseDirectory() {
         return name.equals(ShardRegistry.MAIN) ? "engine/h2" : "engine/shards/" + name + "/h2";
     }
 }

@@ -21,12 +21,12 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 
 /** Turns start-up failures that an operator can fix into one-line messages. */
-final class StartupDiagnostics {
+public final class StartupDiagnostics {
 
     private StartupDiagnostics() {}
 
-    /** Returns the message, or empty if the failure is a bug and needs a full stack trace. */
-    static Optional<String> describe(Throwable failure) {
+    /** Returns the message, or empty if the failure is unexpected. */
+    public static Optional<String> describe(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof PortInUseException port) {
                 return Optional.of(portInUseMessage(port.getPort()));
@@ -102,7 +102,7 @@ final class StartupDiagnostics {
     }
 
     /** Checks that the port is free before anything else starts, to fail fast. */
-    static final class PortCheck implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
+    public static final class PortCheck implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
         @Override
         public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
@@ -114,7 +114,7 @@ final class StartupDiagnostics {
          * @throws PortInUseException if the port is in use
          * @throws InvalidPortException if the port is invalid, or this user or machine cannot bind to it
          */
-        static void check(String value, String address) {
+        public static void check(String value, String address) {
             int port = parsePort(value);
             if (port <= 0) {
                 return;

@@ -17,10 +17,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 
 /** Prints a summary when the node is ready and when it stops. With structured logging, logs a line instead. */
-class StartupReporter {
+public class StartupReporter {
 
     /** Marks a log-only node in the ready message. */
-    static final String LOG_ONLY = "as a log-only node";
+    public static final String LOG_ONLY = "as a log-only node";
 
     private static final Logger LOG = LoggerFactory.getLogger(StartupReporter.class);
     private static final String SHUTDOWN_MESSAGE = "Chancery is stopping; all acknowledged changes are saved.";
@@ -61,7 +61,7 @@ class StartupReporter {
         if (environment.getProperty("chancery.city.enabled", Boolean.class, false)) {
             out.printf("  City         %scity%n", baseUrl(event.getApplicationContext()));
         }
-        out.printf("  Data folder  %s%n", properties.data());
+        out.printf("  Data         %s%n", properties.data());
         if (engine.get().ledger().status().singleMachine()) {
             out.println("  Quorum       one machine: survives a crash of the process, not the loss of the disk");
         }

@@ -12,9 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.chancery.cli.CommandRun;
 import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
@@ -61,14 +61,13 @@ class LogOnlyStartIT {
                             .body())
                     .contains("chancery_disk_free_bytes");
             assertThat(get("/", "Accept", "text/html").body()).startsWith("本节点为仅账本节点");
-            assertRejected(1, CommandRun.shards(address, "any", "list"));
+            assertRejected(2, CommandRun.shards(address, "any", "list"));
         }
         assertRejected(
-                2, CommandRun.of(out -> new AuditCommand(Locale.ENGLISH, out, out).run(List.of(data.toString()))));
+                2, CommandRun.of("audit", "--data", data.toString()));
         assertRejected(
                 2,
-                CommandRun.of(
-                        out -> new RepairCommand(Locale.ENGLISH, out, out).run(List.of(data.toString(), "a trial"))));
+                CommandRun.of("repair", "--data", data.toString(), "--reason", "a trial"));
         assertThat(data.resolve("engine")).doesNotExist();
     }
 

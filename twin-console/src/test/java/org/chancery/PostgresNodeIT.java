@@ -10,8 +10,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
+import org.chancery.cli.CommandRun;
+import org.chancery.cli.ExitCodes;
 import org.chancery.console.QuietLedgerFixture;
 import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.console.security.AccountStore;
@@ -60,22 +61,21 @@ class PostgresNodeIT {
 
         CommandRun found = audit();
         assertThat(found.text()).contains("1 differences", "  CH_CASE, key ", EXPECTED_DIFFERENCE);
-        assertThat(found.exit()).isEqualTo(AuditCommand.DIFFERS);
+        assertThat(found.exit()).isEqualTo(ExitCodes.NEGATIVE);
 
-        CommandRun repair = CommandRun.of(out -> new RepairCommand(Locale.ENGLISH, out, out)
-                .run(withSettings(data.toString(), "a row was edited in a drill")));
+        CommandRun repair = CommandRun.of(withSettings("--set=", "repair", "--data", data.toString(), "--reason", "a row was edited in a drill"));
         assertThat(repair.text()).contains(EXPECTED_DIFFERENCE, "1 of them were restored");
-        assertThat(repair.exit()).isEqualTo(RepairCommand.EXIT_CONSISTENT);
+        assertThat(repair.exit()).isEqualTo(ExitCodes.OK);
 
         CommandRun clean = audit();
         assertThat(clean.text()).contains("Database and ledger agree.");
-        assertThat(clean.exit()).isEqualTo(AuditCommand.AGREES);
+        assertThat(clean.exit()).isEqualTo(ExitCodes.OK);
     }
 
     private ConfigurableApplicationContext start() {
-        List<String> arguments =
-                withSettings("--server.port=0", "--spring.profiles.active=demo", "--chancery.data=" + data);
-        return SpringApplication.run(Application.class, arguments.toArray(String[]::new));
+        String[] arguments =
+                withSettings("--", "--server.port=0", "--spring.profiles.active=demo", "--chancery.data=" + data);
+        return SpringApplication.run(Application.class, arguments);
     }
 
     private static void submitApplication(ConfigurableApplicationContext node) throws InterruptedException {
@@ -118,17 +118,17 @@ class PostgresNodeIT {
     }
 
     private CommandRun audit() {
-        return CommandRun.of(out -> new AuditCommand(Locale.ENGLISH, out, out).run(withSettings(data.toString())));
+        return CommandRun.of(withSettings("--set=", "audit", "--data", data.toString()));
     }
 
-    private List<String> withSettings(String... arguments) {
+    private String[] withSettings(String prefix, String... arguments) {
         return Stream.concat(
                         Stream.of(arguments),
                         Stream.of(
-                                "--chancery.database.kind=postgres",
-                                "--chancery.database.url=" + database.url(),
-                                "--chancery.database.user=" + database.user(),
-                                "--chancery.database.password-file=" + secrets.resolve("password")))
-                .toList();
+                                prefix + "chancery.database.kind=postgres",
+                                prefix + "chancery.database.url=" + database.url(),
+                                prefix + "chancery.database.user=" + database.user(),
+                                prefix + "chancery.database.password-file=" + secrets.resolve("password")))
+                .toArray(String[]::new);
     }
 }

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Properties;
 import java.util.function.Function;
+import org.chancery.cli.CommandRun;
 import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.rules.NoCalendarException;
 import org.junit.jupiter.api.Test;
@@ -118,12 +118,12 @@ class StartupConfigurationTest {
         Function<String, String> key =
                 name -> LogKeyAdmin.loadOrCreateOfficerKey(new LogKeyAdmin.Officer(name, data.resolve(name + ".p12")));
         Files.write(data.resolve("officers.vkey"), List.of(key.apply("a"), key.apply("b")));
-        List<String> arguments = new ArrayList<>(List.of(data.toString(), "calendar", calendar.toString()));
+        List<String> arguments = new ArrayList<>(List.of("keys", "calendar", calendar.toString(), "--data=" + data));
         for (String name : names) {
             key.apply(name);
-            arguments.addAll(List.of("--as", name + "=" + data.resolve(name + ".p12")));
+            arguments.addAll(List.of("--officer", name + "=" + data.resolve(name + ".p12")));
         }
-        assertThat(new KeysCommand(Locale.ENGLISH, System.out, System.err).run(arguments))
+        assertThat(CommandRun.of(arguments.toArray(String[]::new)).exit())
                 .isZero();
     }
 

@@ -50,9 +50,7 @@ public final class BenchLauncher {
             case "alerts" -> AlertsBench.run(rest);
             case "ledger" -> LedgerBench.run(rest);
             default -> {
-                System.err.println("There is no bench '" + name
-                        + "'; there are: gate, backtest, records, faults, survive, failover, rolling, restart, cluster, shards,"
-                        + " delivery, histories, inbox, scenarios, notices, alerts, city, ingest, ledger");
+                System.err.println("chancery: unknown benchmark '" + name + "'; see './chancery bench --help'");
                 System.exit(2);
             }
         }

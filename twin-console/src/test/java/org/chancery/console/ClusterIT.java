@@ -20,9 +20,7 @@ import java.util.Objects;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.chancery.CommandRun;
-import org.chancery.JoinCommand;
-import org.chancery.NodesCommand;
+import org.chancery.cli.CommandRun;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -279,10 +277,10 @@ class ClusterIT {
         Process join = cluster.start(
                 "join",
                 Map.of("LC_ALL", "en_US.UTF-8"),
-                JoinCommand.class,
-                fourth.toString(),
-                cluster.node(2).resolve("cluster").toString(),
-                "127.0.0.1:" + (cluster.port + 5));
+                "join",
+                "--data=" + fourth,
+                "--cluster=" + cluster.node(2).resolve("cluster"),
+                "--address=127.0.0.1:" + (cluster.port + 5));
         String line = cluster.awaitLine("join", "add voter-4 ");
 
         ScreenChecker screens = new ScreenChecker(SCREENSHOTS);
@@ -304,9 +302,9 @@ class ClusterIT {
             Process confirm = cluster.start(
                     "confirm",
                     Map.of("CHANCERY_PASSWORD", ConsoleFixture.PASSWORD),
-                    NodesCommand.class,
-                    "http://127.0.0.1:" + (cluster.port + 2),
-                    "admin2",
+                    "nodes",
+                    "--url=http://127.0.0.1:" + (cluster.port + 2),
+                    "--user=admin2",
                     "confirm",
                     "1");
             assertThat(confirm.waitFor()).as(cluster.readOutput("confirm")).isZero();
@@ -338,18 +336,18 @@ class ClusterIT {
         admin.locator("#node-password").fill(ConsoleFixture.PASSWORD);
         admin.locator("button.primary").last().click();
         assertThat(membershipChange(admin, 2)).containsText("voter-4 改为备用节点");
-        assertThat(runNodesCommand("decline", "2")).contains("Order 2 is declined.");
+        assertThat(runNodesCommand("decline", "2")).contains("Change 2 is declined.");
         assertThat(membershipChange(admin, 2)).containsText("已否决");
 
-        assertThat(runNodesCommand("propose", "remove voter-4")).contains("Order 3 is proposed.");
+        assertThat(runNodesCommand("propose", "remove voter-4")).contains("Change 3 is proposed.");
         assertThat(runNodesCommand("list"))
                 .containsPattern("(?m)^voter-4  127.0.0.1:" + (cluster.port + 5) + "  votes  \\w{64}  engine$")
                 .containsSubsequence(
-                        "Order 3, proposed at voter-1: waiting for a second administrator",
+                        "Change 3, proposed at voter-1: waiting for a second administrator",
                         "remove voter-4",
-                        "Order 2, proposed at voter-2: declined",
+                        "Change 2, proposed at voter-2: declined",
                         "role voter-4 standby",
-                        "Order 1, proposed at voter-1: carried out");
+                        "Change 1, proposed at voter-1: carried out");
 
         Locator removal = membershipChange(admin, 3);
         assertThat(removal).containsText("移除 voter-4");

@@ -46,4 +46,12 @@ class ConsoleArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.chancery");
+
+    @ArchTest
+    static final ArchRule NOTHING_DEPENDS_ON_THE_CLI = noClasses()
+            .that()
+            .resideOutsideOfPackage("org.chancery.cli")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.chancery.cli");
 }

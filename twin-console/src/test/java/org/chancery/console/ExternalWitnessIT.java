@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.chancery.WitnessLauncher;
+import org.chancery.cli.ChanceryCommand;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.Engine;
 import org.chancery.ledger.CertificationStatus;
@@ -126,15 +126,16 @@ class ExternalWitnessIT {
         await(() -> certification().status().reasons().getOrDefault("court", "").contains("unreachable"));
         Path output = Files.createTempFile(court, "output", "");
         Process witness = start(
-                WitnessLauncher.class,
+                ChanceryCommand.class,
                 output,
+                "witness",
                 "--org",
                 NAME,
                 "--log",
                 console.address(),
                 "--listen",
                 "0",
-                "--every",
+                "--interval",
                 "1",
                 "--key-file",
                 data.resolve("log.vkey").toString(),
@@ -169,7 +170,8 @@ class ExternalWitnessIT {
         await(() ->
                 console.bean(Engine.class).ledger().publishedCheckpoint().head().size() >= recorded);
         Outcome outcome = runJava(
-                WitnessLauncher.class,
+                ChanceryCommand.class,
+                "witness",
                 "--org",
                 NAME,
                 "--log",

@@ -22,8 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.chancery.Application;
-import org.chancery.ClusterCommand;
+import org.chancery.cli.ChanceryCommand;
 import org.chancery.console.security.AccountStore;
 import org.chancery.console.security.UserAccount;
 import org.chancery.ledger.ClusterSetup;
@@ -48,11 +47,11 @@ final class LocalClusterFixture implements AutoCloseable {
         cluster = start(
                 "cluster",
                 Map.of(),
-                ClusterCommand.class,
-                directory.resolve("cluster").toString(),
+                "cluster",
                 String.valueOf(nodes),
-                String.valueOf(port),
-                "demo");
+                "--data=" + directory.resolve("cluster"),
+                "--port=" + port,
+                "--profile=demo");
         addWorker(nodes);
         awaitLine("cluster", "nodes are ready");
     }
@@ -88,15 +87,15 @@ final class LocalClusterFixture implements AutoCloseable {
         start(
                 "node-" + number,
                 Map.of(),
-                Application.class,
-                "--server.port=" + (port + number),
-                "--chancery.data=" + data,
-                "--spring.profiles.active=demo");
+                "run",
+                "--port=" + (port + number),
+                "--data=" + data,
+                "--profile=demo");
         awaitLine("node-" + number, "Chancery is ready");
     }
 
     /** @param name the name under which the output is saved */
-    Process start(String name, Map<String, String> environment, Class<?> main, String... arguments) throws IOException {
+    Process start(String name, Map<String, String> environment, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -105,7 +104,7 @@ final class LocalClusterFixture implements AutoCloseable {
                 "-Dchancery.direct-deployment=true",
                 "-cp",
                 System.getProperty("java.class.path"),
-                main.getName()));
+                ChanceryCommand.class.getName()));
         command.addAll(1, buildSettings());
         command.addAll(Arrays.asList(arguments));
         ProcessBuilder builder = new ProcessBuilder(command)

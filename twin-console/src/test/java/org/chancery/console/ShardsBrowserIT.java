@@ -11,7 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
-import org.chancery.CommandRun;
+import org.chancery.cli.CommandRun;
+import org.chancery.cli.ExitCodes;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.testkit.Requires;
@@ -170,7 +171,7 @@ class ShardsBrowserIT {
                 .containsPattern("east .* entries: \\d+  jurisdictions: 650102, 6502");
         CommandRun rejected = CommandRun.shards(console.address(), ConsoleFixture.PASSWORD, "add", "west", "6501");
         assertThat(rejected.text()).contains("6501 overlaps");
-        assertThat(rejected.exit()).isOne();
+        assertThat(rejected.exit()).isEqualTo(ExitCodes.FAILED);
     }
 
     /** A file blocks the creation of the shard's database directory. */

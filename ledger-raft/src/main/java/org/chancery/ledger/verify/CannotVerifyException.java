@@ -12,10 +12,6 @@ final class CannotVerifyException extends Exception {
         this.values = values;
     }
 
-    String key() {
-        return key;
-    }
-
     /** Returns the localised reason. */
     String describe(VerifierMessages messages) {
         return messages.format(key, values);

@@ -8,6 +8,8 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,8 +18,7 @@ import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Hash;
 
 /**
- * {@code verify FILE [OTHER…] [--key VKEY | --key-file FILE] [--policy FILE] [--keys FILE] [--officers FILE] [--require
- * ALGORITHM…] [--zone ZONE] [--model FILE]}: verifies a receipt, a case's proof page or its certificates offline.
+ * Verifies a receipt, a case's proof page or its certificates offline; also the standalone verifier's main class.
  * Several files are cross-checked, since a later record can supersede a case's status. By default it trusts the keys in
  * {@code ./data/log.vkey}: one per line, ignoring empty lines and lines starting with {@code #}.
  *
@@ -41,7 +42,7 @@ public final class VerifyCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    VerifyCommand(Locale locale, PrintStream out, PrintStream err) {
+    public VerifyCommand(Locale locale, PrintStream out, PrintStream err) {
         this.messages = new VerifierMessages(locale);
         this.out = out;
         this.err = err;
@@ -58,17 +59,53 @@ public final class VerifyCommand {
         return new VerifyCommand(locale, out, err).run(Path.of(""), arguments);
     }
 
-    /** @param directory the base for relative paths */
+    /** Runs the standalone verifier. It contains no third-party code, so it splits its arguments without picocli. */
     int run(Path directory, List<String> arguments) {
+        List<String> files = new ArrayList<>();
+        Map<VerifyOption, List<String>> values = new EnumMap<>(VerifyOption.class);
+        for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
+            String argument = rest.next();
+            Optional<VerifyOption> option =
+                    VerifyOption.find(argument).filter(known -> known.isRepeatable() || !values.containsKey(known));
+            if (!argument.startsWith("-")) {
+                files.add(argument);
+            } else if (option.isPresent() && rest.hasNext()) {
+                values.computeIfAbsent(option.get(), first -> new ArrayList<>()).add(rest.next());
+            } else if (arguments.equals(List.of("--help"))) {
+                printUsage(out);
+                return VALID;
+            } else {
+                err.println(messages.format("error.option", argument));
+                return NOT_CHECKED;
+            }
+        }
+        if (files.isEmpty()) {
+            printUsage(err);
+            return NOT_CHECKED;
+        }
+        return run(directory, files, values);
+    }
+
+    private void printUsage(PrintStream stream) {
+        stream.println(messages.format("usage"));
+        for (VerifyOption option : VerifyOption.values()) {
+            stream.printf("  %-20s %s%n", option.flag() + " " + option.label(), messages.format("option." + option));
+        }
+    }
+
+    /**
+     * Verifies one or more files and returns the exit code.
+     *
+     * @param directory the base for relative paths
+     */
+    public int run(Path directory, List<String> files, Map<VerifyOption, List<String>> values) {
         try {
-            return VerifyStatementCommand.appliesTo(directory, arguments)
-                    ? new VerifyStatementCommand(messages, out, err).run(directory, arguments)
-                    : check(directory, VerifyOptions.parse(arguments));
+            VerifyOptions request = VerifyOptions.of(files, values);
+            return VerifyStatementCommand.appliesTo(directory, request)
+                    ? new VerifyStatementCommand(messages, out).run(directory, request)
+                    : check(directory, request);
         } catch (CannotVerifyException e) {
             err.println(e.describe(messages));
-            if (e.key().equals("error.option")) {
-                err.println(messages.format("usage", DEFAULT_KEYS));
-            }
             return NOT_CHECKED;
         } catch (InvalidPathException e) {
             err.println(messages.format("error.name", e.getInput()));

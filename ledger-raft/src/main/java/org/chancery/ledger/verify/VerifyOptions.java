@@ -2,14 +2,16 @@ package org.chancery.ledger.verify;
 
 import java.nio.file.Path;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
- * The command line of {@link VerifyCommand}.
+ * The validated arguments of {@link VerifyCommand}.
  *
  * @param files the files to verify and cross-check
  * @param history {@code --keys}
@@ -24,51 +26,41 @@ record VerifyOptions(
         Optional<Path> officers,
         Set<SignatureAlgorithm> required,
         Optional<ZoneId> zone,
-        Optional<Path> model) {
+        Optional<Path> model,
+        Optional<Path> findings,
+        OptionalLong entry) {
 
-    static VerifyOptions parse(List<String> arguments) throws CannotVerifyException {
-        List<Path> files = new ArrayList<>();
-        Optional<String> key = Optional.empty();
-        Optional<Path> keyFile = Optional.empty();
-        Optional<Path> policy = Optional.empty();
-        Optional<ZoneId> zone = Optional.empty();
-        Optional<Path> model = Optional.empty();
-        Optional<Path> history = Optional.empty();
-        Optional<Path> officers = Optional.empty();
+    static VerifyOptions of(List<String> files, Map<VerifyOption, List<String>> values) throws CannotVerifyException {
+        Function<VerifyOption, Optional<String>> value =
+                option -> values.getOrDefault(option, List.of()).stream().findFirst();
+        Optional<String> key = value.apply(VerifyOption.KEY);
+        if (key.isPresent() && value.apply(VerifyOption.KEY_FILE).isPresent()) {
+            throw new CannotVerifyException("error.key.twice");
+        }
         Set<SignatureAlgorithm> required = EnumSet.noneOf(SignatureAlgorithm.class);
-        for (int i = 0; i < arguments.size(); i++) {
-            String argument = arguments.get(i);
-            boolean option = argument.equals("--key") || argument.equals("--key-file");
-            if (argument.equals("--policy") && i + 1 < arguments.size() && policy.isEmpty()) {
-                policy = Optional.of(Path.of(arguments.get(++i)));
-            } else if (argument.equals("--keys") && i + 1 < arguments.size() && history.isEmpty()) {
-                history = Optional.of(Path.of(arguments.get(++i)));
-            } else if (argument.equals("--model") && i + 1 < arguments.size() && model.isEmpty()) {
-                model = Optional.of(Path.of(arguments.get(++i)));
-            } else if (argument.equals("--officers") && i + 1 < arguments.size() && officers.isEmpty()) {
-                officers = Optional.of(Path.of(arguments.get(++i)));
-            } else if (argument.equals("--require") && i + 1 < arguments.size()) {
-                String label = arguments.get(++i);
-                required.add(SignatureAlgorithm.of(label)
-                        .orElseThrow(() -> new CannotVerifyException("error.algorithm", label)));
-            } else if (argument.equals("--zone") && i + 1 < arguments.size() && zone.isEmpty()) {
-                zone = CommittedValueFormatter.parseZone(arguments.get(++i));
-                if (zone.isEmpty()) {
-                    throw new CannotVerifyException("error.zone", arguments.get(i));
-                }
-            } else if (option && i + 1 < arguments.size() && key.isEmpty() && keyFile.isEmpty()) {
-                String value = arguments.get(++i);
-                key = argument.equals("--key") ? Optional.of(value) : key;
-                keyFile = argument.equals("--key-file") ? Optional.of(Path.of(value)) : keyFile;
-            } else if (!argument.startsWith("-")) {
-                files.add(Path.of(argument));
-            } else {
-                throw new CannotVerifyException("error.option", argument);
-            }
+        for (String label : values.getOrDefault(VerifyOption.REQUIRE, List.of())) {
+            required.add(SignatureAlgorithm.of(label)
+                    .orElseThrow(() -> new CannotVerifyException("error.algorithm", label)));
         }
-        if (files.isEmpty()) {
-            throw new CannotVerifyException("error.option", "");
+        Optional<String> zone = value.apply(VerifyOption.ZONE);
+        if (zone.isPresent() && CommittedValueFormatter.parseZone(zone.get()).isEmpty()) {
+            throw new CannotVerifyException("error.zone", zone.get());
         }
-        return new VerifyOptions(files, key, keyFile, policy, history, officers, required, zone, model);
+        Optional<String> entry = value.apply(VerifyOption.ENTRY);
+        if (entry.isPresent() && CanonicalParser.number(entry.get()).isEmpty()) {
+            throw new CannotVerifyException("error.option", "--entry " + entry.get());
+        }
+        return new VerifyOptions(
+                files.stream().map(Path::of).toList(),
+                key,
+                value.apply(VerifyOption.KEY_FILE).map(Path::of),
+                value.apply(VerifyOption.POLICY).map(Path::of),
+                value.apply(VerifyOption.KEYS).map(Path::of),
+                value.apply(VerifyOption.OFFICERS).map(Path::of),
+                required,
+                zone.flatMap(CommittedValueFormatter::parseZone),
+                value.apply(VerifyOption.MODEL).map(Path::of),
+                value.apply(VerifyOption.FINDINGS).map(Path::of),
+                entry.map(CanonicalParser::number).orElseGet(OptionalLong::empty));
     }
 }

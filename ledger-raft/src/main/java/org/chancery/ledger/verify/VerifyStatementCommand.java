@@ -6,10 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.verify.ConformanceStatementVerifier.Outcome;
 
@@ -27,48 +27,23 @@ final class VerifyStatementCommand {
 
     private static final int CONFORMANT = 0;
     private static final int NOT_VALID = 1;
-    private static final int NOT_CHECKED = 2;
     private static final int HAS_FINDINGS = 3;
 
-    private static final String FINDINGS = "--findings";
-    private static final String ENTRY = "--entry";
     private static final byte[] HEADER = ConformanceNote.FIRST_LINE.getBytes(StandardCharsets.US_ASCII);
 
     private final VerifierMessages messages;
     private final PrintStream out;
-    private final PrintStream err;
 
-    VerifyStatementCommand(VerifierMessages messages, PrintStream out, PrintStream err) {
+    VerifyStatementCommand(VerifierMessages messages, PrintStream out) {
         this.messages = messages;
         this.out = out;
-        this.err = err;
-    }
-
-    private static final class Request {
-        private Optional<Path> file = Optional.empty();
-        private Optional<Path> findings = Optional.empty();
-        private OptionalLong entry = OptionalLong.empty();
-        private Optional<String> key = Optional.empty();
-        private Optional<Path> keyFile = Optional.empty();
-        private Optional<Path> model = Optional.empty();
     }
 
     /** Returns whether the arguments refer to a statement, by their options or the first file's header. */
-    static boolean appliesTo(Path directory, List<String> arguments) {
-        if (arguments.contains(FINDINGS) || arguments.contains(ENTRY)) {
-            return true;
-        }
-        Iterator<String> rest = arguments.iterator();
-        while (rest.hasNext()) {
-            String argument = rest.next();
-            if (!argument.startsWith("-")) {
-                return hasHeader(directory.resolve(argument));
-            }
-            if (rest.hasNext()) {
-                rest.next();
-            }
-        }
-        return false;
+    static boolean appliesTo(Path directory, VerifyOptions request) {
+        return request.findings().isPresent()
+                || request.entry().isPresent()
+                || hasHeader(directory.resolve(request.files().getFirst()));
     }
 
     private static boolean hasHeader(Path file) {
@@ -79,31 +54,27 @@ final class VerifyStatementCommand {
         }
     }
 
-    int run(Path directory, List<String> arguments) {
-        try {
-            Request request = parseArguments(arguments);
-            List<VerifierKey> trusted = loadKeys(directory, request);
-            byte[] statement =
-                    read(directory.resolve(request.file.orElseThrow()), ConformanceStatementVerifier.MAX_BYTES);
-            Optional<byte[]> list = Optional.empty();
-            if (request.findings.isPresent()) {
-                list = Optional.of(read(
-                        directory.resolve(request.findings.get()), ConformanceStatementVerifier.MAX_FINDINGS_BYTES));
-            }
-            ModelElementNames model = loadModel(directory, request);
-            Outcome outcome = new ConformanceStatementVerifier(trusted).verify(statement, list);
-            if (outcome instanceof Outcome.Genuine genuine) {
-                return printResult(genuine, request.entry, model);
-            }
-            out.println(rejectionMessage(outcome));
-            return NOT_VALID;
-        } catch (CannotVerifyException e) {
-            err.println(e.describe(messages));
-            if (e.key().equals("error.option")) {
-                err.println(messages.format("statement.usage", DEFAULT_KEYS));
-            }
-            return NOT_CHECKED;
+    int run(Path directory, VerifyOptions request) throws CannotVerifyException {
+        if (request.files().size() > 1
+                || !request.required().isEmpty()
+                || Stream.of(request.policy(), request.history(), request.officers(), request.zone())
+                        .anyMatch(Optional::isPresent)) {
+            throw new CannotVerifyException("statement.options");
         }
+        List<VerifierKey> trusted = loadKeys(directory, request);
+        byte[] statement = read(directory.resolve(request.files().getFirst()), ConformanceStatementVerifier.MAX_BYTES);
+        Optional<byte[]> list = Optional.empty();
+        if (request.findings().isPresent()) {
+            list = Optional.of(
+                    read(directory.resolve(request.findings().get()), ConformanceStatementVerifier.MAX_FINDINGS_BYTES));
+        }
+        ModelElementNames model = loadModel(directory, request);
+        Outcome outcome = new ConformanceStatementVerifier(trusted).verify(statement, list);
+        if (outcome instanceof Outcome.Genuine genuine) {
+            return printResult(genuine, request.entry(), model);
+        }
+        out.println(rejectionMessage(outcome));
+        return NOT_VALID;
     }
 
     private String rejectionMessage(Outcome outcome) {
@@ -184,60 +155,25 @@ final class VerifyStatementCommand {
         out.println("  " + messages.format(key) + ": " + VerifierMessages.sanitize(value.toString()));
     }
 
-    private static Request parseArguments(List<String> arguments) throws CannotVerifyException {
-        Request request = new Request();
-        Iterator<String> rest = arguments.iterator();
-        while (rest.hasNext()) {
-            String argument = rest.next();
-            if (!argument.startsWith("-") && request.file.isEmpty()) {
-                request.file = Optional.of(Path.of(argument));
-            } else if (argument.startsWith("--") && rest.hasNext()) {
-                applyOption(request, argument, rest.next());
-            } else {
-                throw new CannotVerifyException("error.option", argument);
-            }
-        }
-        if (request.file.isEmpty()) {
-            throw new CannotVerifyException("error.option", "");
-        }
-        return request;
-    }
-
-    private static void applyOption(Request request, String option, String value) throws CannotVerifyException {
-        switch (option) {
-            case FINDINGS -> request.findings = Optional.of(Path.of(value));
-            case ENTRY -> {
-                request.entry = CanonicalParser.number(value);
-                if (request.entry.isEmpty()) {
-                    throw new CannotVerifyException("error.option", option + " " + value);
-                }
-            }
-            case "--key" -> request.key = Optional.of(value);
-            case "--key-file" -> request.keyFile = Optional.of(Path.of(value));
-            case "--model" -> request.model = Optional.of(Path.of(value));
-            default -> throw new CannotVerifyException("error.option", option);
-        }
-    }
-
-    private static ModelElementNames loadModel(Path directory, Request request) throws CannotVerifyException {
-        if (request.model.isEmpty()) {
+    private static ModelElementNames loadModel(Path directory, VerifyOptions request) throws CannotVerifyException {
+        if (request.model().isEmpty()) {
             return ModelElementNames.NONE;
         }
         return ModelElementNames.parse(
-                        read(directory.resolve(request.model.get()), ConformanceStatementVerifier.MAX_FINDINGS_BYTES))
-                .orElseThrow(() -> new CannotVerifyException("error.model", request.model.get()));
+                        read(directory.resolve(request.model().get()), ConformanceStatementVerifier.MAX_FINDINGS_BYTES))
+                .orElseThrow(() -> new CannotVerifyException("error.model", request.model().get()));
     }
 
-    private static List<VerifierKey> loadKeys(Path directory, Request request) throws CannotVerifyException {
-        if (request.key.isPresent()) {
+    private static List<VerifierKey> loadKeys(Path directory, VerifyOptions request) throws CannotVerifyException {
+        if (request.key().isPresent()) {
             try {
-                return List.of(VerifierKey.parse(request.key.get()));
+                return List.of(VerifierKey.parse(request.key().get()));
             } catch (MalformedTextException e) {
-                throw new CannotVerifyException("error.key", request.key.get());
+                throw new CannotVerifyException("error.key", request.key().get());
             }
         }
-        Path file = directory.resolve(request.keyFile.orElse(DEFAULT_KEYS));
-        if (!Files.exists(file) && request.keyFile.isEmpty()) {
+        Path file = directory.resolve(request.keyFile().orElse(DEFAULT_KEYS));
+        if (!Files.exists(file) && request.keyFile().isEmpty()) {
             throw new CannotVerifyException("statement.keys", file);
         }
         List<VerifierKey> keys;

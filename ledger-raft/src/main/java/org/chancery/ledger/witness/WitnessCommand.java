@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -17,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.chancery.ledger.ConformanceCheckerFactory;
@@ -24,21 +24,32 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SiblingLogs;
 import org.chancery.ledger.verify.VerifierKey;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
-/**
- * {@code witness --org NAME (--log URL | --listen PORT) …}: a standalone witness, for parties that do not want to rely
- * on the log's operator.
- *
- * <p>Exit codes: 0 success; 1 {@code --once} could not cosign, found a fork with a peer or could not issue a
- * conformance statement; 2 could not start; 3 {@code --once} succeeded, but a peer could not be compared.
- */
-public final class WitnessCommand {
+/** A standalone witness, for parties that do not want to rely on the log's operator. */
+@Command(
+        name = "witness",
+        description = {
+            "Run an independent witness of a log.",
+            "Cosigns consistent checkpoints, checks entries against their models and signs conformance statements."
+        },
+        exitCodeList = {
+            "0:Success.",
+            "1:With `--once`: could not cosign, found a fork, or could not issue a conformance statement.",
+            "2:The witness could not start.",
+            "3:With `--once`: a peer could not be compared."
+        })
+public final class WitnessCommand implements Callable<Integer> {
 
     private static final String KEYS_FILE = "logs.vkey";
     private static final int OK = 0;
     private static final int NOT_COSIGNED = 1;
     private static final int NOT_STARTED = 2;
     private static final int NOT_COMPARED = 3;
+
+    @Mixin
+    private WitnessOptions options;
 
     private final WitnessMessages messages;
     private final PrintStream out;
@@ -47,7 +58,7 @@ public final class WitnessCommand {
     private final CountDownLatch stopped = new CountDownLatch(1);
 
     /** @param checkerFactory creates conformance checkers; without it the witness only cosigns */
-    WitnessCommand(
+    public WitnessCommand(
             Locale locale, PrintStream out, PrintStream err, Optional<ConformanceCheckerFactory> checkerFactory) {
         this.messages = new WitnessMessages(locale);
         this.out = out;
@@ -55,52 +66,32 @@ public final class WitnessCommand {
         this.checkerFactory = checkerFactory;
     }
 
-    /** Runs a witness that only cosigns. */
-    public static void main(String[] arguments) {
-        System.exit(start(List.of(arguments), Optional.empty()));
+    /** The witness cannot start. The message is localised. */
+    private final class StartupException extends Exception {
+        StartupException(String key, Object... values) {
+            super(messages.format(key, values));
+        }
     }
 
-    /**
-     * Runs the command with the process's standard streams.
-     *
-     * @return the exit code
-     */
-    public static int start(List<String> arguments, Optional<ConformanceCheckerFactory> checkerFactory) {
+    /** Runs until the process is stopped, or once. */
+    @Override
+    public Integer call() {
+        options.validate();
         // By default the JDK server waits forever for an incomplete request.
         System.setProperty("sun.net.httpserver.maxReqTime", "30");
         System.setProperty("sun.net.httpserver.maxRspTime", "30");
-        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-        PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
-        WitnessCommand command = new WitnessCommand(Locale.getDefault(), out, err, checkerFactory);
-        Runtime.getRuntime().addShutdownHook(new Thread(command::stop));
-        return command.run(Path.of(""), arguments);
-    }
-
-    /** Makes {@link #run} return. */
-    void stop() {
-        stopped.countDown();
-    }
-
-    /** @param directory the base for relative paths */
-    int run(Path directory, List<String> arguments) {
-        try {
-            WitnessOptions options = WitnessOptions.parse(arguments);
-            Path data = directory.resolve(options.data());
-            List<VerifierKey> trusted = withShards(loadKeys(directory, data, options), options.logs());
-            try (Witness witness = Witness.open(data, options.org(), trusted, Clock.systemUTC())) {
-                out.println(messages.format(
-                        "ready",
-                        options.org(),
-                        witness.key().text(),
-                        data,
-                        witness.conformanceKey().text()));
-                return serve(witness, options);
-            }
-        } catch (WitnessOptions.UsageException e) {
-            err.println(e.describe(messages));
-            if (e.shouldPrintUsage()) {
-                err.println(messages.format("usage", WitnessOptions.DEFAULT_DATA, KEYS_FILE));
-            }
+        Runtime.getRuntime().addShutdownHook(new Thread(stopped::countDown));
+        try (Witness witness =
+                Witness.open(options.data, options.org, withShards(loadKeys(), options.logs), Clock.systemUTC())) {
+            out.println(messages.format(
+                    "ready",
+                    options.org,
+                    witness.key().text(),
+                    options.data,
+                    witness.conformanceKey().text()));
+            return serve(witness);
+        } catch (StartupException e) {
+            err.println(e.getMessage());
             return NOT_STARTED;
         } catch (LedgerException e) {
             err.println(messages.format("error.start", e.getMessage()));
@@ -108,25 +99,25 @@ public final class WitnessCommand {
         }
     }
 
-    private int serve(Witness witness, WitnessOptions options) throws WitnessOptions.UsageException {
+    private int serve(Witness witness) throws StartupException {
         Optional<WitnessServer> server = Optional.empty();
-        if (options.listen().isPresent()) {
-            server = Optional.of(listen(witness, options.listen().get()));
+        if (options.listen.isPresent()) {
+            server = Optional.of(listen(witness, options.listen.get()));
         }
         try {
-            return options.logs().isEmpty() ? awaitStop() : follow(witness, options);
+            return options.logs.isEmpty() ? awaitStop() : follow(witness);
         } finally {
             server.ifPresent(WitnessServer::close);
         }
     }
 
-    private WitnessServer listen(Witness witness, InetSocketAddress address) throws WitnessOptions.UsageException {
+    private WitnessServer listen(Witness witness, InetSocketAddress address) throws StartupException {
         try {
             WitnessServer server = WitnessServer.start(witness, address);
             out.println(messages.format("listening", address.getHostString() + ":" + server.port()));
             return server;
         } catch (IOException e) {
-            throw new WitnessOptions.UsageException("error.listen", address, String.valueOf(e.getMessage()));
+            throw new StartupException("error.listen", address, String.valueOf(e.getMessage()));
         }
     }
 
@@ -135,26 +126,26 @@ public final class WitnessCommand {
         return OK;
     }
 
-    private int follow(Witness witness, WitnessOptions options) {
+    private int follow(Witness witness) {
         BoundedHttpClient http = new BoundedHttpClient();
         Map<RemoteLogMonitor, WitnessStatusLogger> logs = new LinkedHashMap<>();
         try {
-            for (URI address : options.logs()) {
+            for (URI address : options.logs) {
                 out.println(messages.format("following", address));
                 logs.put(
                         new RemoteLogMonitor(
-                                witness, http, address, options.peers(), checkerFactory, Clock.systemUTC()),
+                                witness, http, address, options.peers, checkerFactory, Clock.systemUTC()),
                         new WitnessStatusLogger(messages, out, err));
             }
             do {
                 List<Integer> codes = new ArrayList<>();
                 for (Map.Entry<RemoteLogMonitor, WitnessStatusLogger> log : logs.entrySet()) {
-                    codes.add(poll(witness, log.getKey(), log.getValue(), options.once()));
+                    codes.add(poll(witness, log.getKey(), log.getValue(), options.once));
                 }
-                if (options.once()) {
+                if (options.once) {
                     return codes.contains(NOT_COSIGNED) ? NOT_COSIGNED : Collections.max(codes);
                 }
-            } while (!pause(options.interval().toMillis()));
+            } while (!pause(TimeUnit.SECONDS.toMillis(options.intervalSeconds)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -210,14 +201,13 @@ public final class WitnessCommand {
         }
     }
 
-    private static List<VerifierKey> loadKeys(Path directory, Path data, WitnessOptions options)
-            throws WitnessOptions.UsageException {
-        if (options.key().isPresent()) {
-            return List.of(parseKey(options.key().get()));
+    private List<VerifierKey> loadKeys() throws StartupException {
+        if (options.key.isPresent()) {
+            return List.of(parseKey(options.key.get()));
         }
-        Path file = options.keyFile().map(directory::resolve).orElse(data.resolve(KEYS_FILE));
+        Path file = options.keyFile.orElse(options.data.resolve(KEYS_FILE));
         List<VerifierKey> keys = new ArrayList<>();
-        if (Files.exists(file) || options.keyFile().isPresent()) {
+        if (Files.exists(file) || options.keyFile.isPresent()) {
             for (String line : read(file).lines().toList()) {
                 if (!line.isBlank() && !line.startsWith("#")) {
                     keys.add(parseKey(line.strip()));
@@ -225,24 +215,24 @@ public final class WitnessCommand {
             }
         }
         if (keys.isEmpty()) {
-            throw new WitnessOptions.UsageException("error.keys", file);
+            throw new StartupException("error.keys", file);
         }
         return keys;
     }
 
-    private static VerifierKey parseKey(String text) throws WitnessOptions.UsageException {
+    private VerifierKey parseKey(String text) throws StartupException {
         try {
             return VerifierKey.parse(text);
         } catch (MalformedTextException e) {
-            throw new WitnessOptions.UsageException("error.key", text);
+            throw new StartupException("error.key", text);
         }
     }
 
-    private static String read(Path file) throws WitnessOptions.UsageException {
+    private String read(Path file) throws StartupException {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            throw new WitnessOptions.UsageException(
+            throw new StartupException(
                     "error.read", file, e.getClass().getSimpleName());
         }
     }

@@ -3,141 +3,86 @@ package org.chancery.ledger.witness;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** The command line of {@link WitnessCommand}. */
-record WitnessOptions(
-        String org,
-        List<URI> logs,
-        Optional<InetSocketAddress> listen,
-        Path data,
-        Optional<String> key,
-        Optional<Path> keyFile,
-        Duration interval,
-        List<URI> peers,
-        boolean once) {
+final class WitnessOptions {
 
-    static final Path DEFAULT_DATA = Path.of("witness");
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
 
-    private static final int MAX_PORT = 65_535;
+    @Option(
+            names = "--org",
+            paramLabel = "NAME",
+            required = true,
+            description = "The witness's name, without spaces or plus signs, such as `court.example/witness`.")
+    String org;
 
-    /** The command line is invalid. The reason is a message bundle key. */
-    static final class UsageException extends Exception {
-        private final String key;
-        private final transient Object[] values;
+    @Option(names = "--log", paramLabel = "URL", description = "The log to follow; `URL/ledgers/NAME` for each shard.")
+    List<URI> logs = new ArrayList<>();
 
-        UsageException(String key, Object... values) {
-            super(key);
-            this.key = key;
-            this.values = values;
+    @Option(
+            names = "--listen",
+            paramLabel = "[HOST:]PORT",
+            converter = AddressConverter.class,
+            description = "Accept cosigning requests on this address. The default host is 127.0.0.1.")
+    Optional<InetSocketAddress> listen = Optional.empty();
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The witness's state. Never restore an older copy. Default: `witness`.")
+    Path data = Path.of("witness");
+
+    @Option(names = "--key", paramLabel = "VKEY", description = "The log's verifier key.")
+    Optional<String> key = Optional.empty();
+
+    @Option(names = "--key-file", paramLabel = "FILE", description = "The log's keys. Default: `DIR/logs.vkey`.")
+    Optional<Path> keyFile = Optional.empty();
+
+    @Option(names = "--interval", paramLabel = "SECONDS", description = "The time between polls. Default: 10.")
+    int intervalSeconds = 10;
+
+    @Option(names = "--peer", paramLabel = "URL", description = "Another witness to compare checkpoints with.")
+    List<URI> peers = new ArrayList<>();
+
+    @Option(names = "--once", description = "Poll once and exit.")
+    boolean once;
+
+    /** @throws ParameterException if a value is out of range or the options do not fit together */
+    void validate() {
+        require(!logs.isEmpty() || listen.isPresent(), "Specify --log, --listen or both");
+        require(!logs.isEmpty() || !once && peers.isEmpty(), "--once and --peer need --log");
+        require(intervalSeconds > 0, "--interval must be at least 1");
+        for (URI url : Stream.concat(logs.stream(), peers.stream()).toList()) {
+            boolean http = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
+            require(http && url.getHost() != null, "'" + url + "' is not an HTTP or HTTPS URL");
         }
-
-        String describe(WitnessMessages messages) {
-            return messages.format(key, values);
-        }
-
-        /** Returns whether to print the usage text as well. */
-        boolean shouldPrintUsage() {
-            return key.equals("error.option") || key.equals("error.nothing");
-        }
+        long ledgers = logs.stream().map(RemoteLogMonitor::shard).distinct().count();
+        require(ledgers == logs.size(), "--log accepts one main log and each shard once");
     }
 
-    private static final class Builder {
-        private Optional<String> org = Optional.empty();
-        private final List<URI> logs = new ArrayList<>();
-        private Optional<InetSocketAddress> listen = Optional.empty();
-        private Path data = DEFAULT_DATA;
-        private Optional<String> key = Optional.empty();
-        private Optional<Path> keyFile = Optional.empty();
-        private Duration interval = Duration.ofSeconds(10);
-        private final List<URI> peers = new ArrayList<>();
-        private boolean once;
-    }
-
-    static WitnessOptions parse(List<String> arguments) throws UsageException {
-        Builder builder = new Builder();
-        Iterator<String> rest = arguments.iterator();
-        while (rest.hasNext()) {
-            String option = rest.next();
-            if (option.equals("--once")) {
-                builder.once = true;
-            } else {
-                if (!rest.hasNext()) {
-                    throw new UsageException("error.option", option);
-                }
-                applyOption(builder, option, rest.next());
-            }
+    private void require(boolean condition, String message) {
+        if (!condition) {
+            throw new ParameterException(spec.commandLine(), message);
         }
-        boolean follows = !builder.logs.isEmpty();
-        if (!follows && (builder.listen.isEmpty() || builder.once || !builder.peers.isEmpty())) {
-            throw new UsageException("error.nothing");
-        }
-        String org = builder.org.orElseThrow(() -> new UsageException("error.org"));
-        return new WitnessOptions(
-                org,
-                List.copyOf(builder.logs),
-                builder.listen,
-                builder.data,
-                builder.key,
-                builder.keyFile,
-                builder.interval,
-                List.copyOf(builder.peers),
-                builder.once);
-    }
-
-    private static void applyOption(Builder builder, String option, String value) throws UsageException {
-        try {
-            switch (option) {
-                case "--org" -> builder.org = Optional.of(value);
-                case "--log" -> addLog(builder, parseUrl(value));
-                case "--listen" -> builder.listen = Optional.of(parseAddress(value));
-                case "--data" -> builder.data = Path.of(value);
-                case "--key" -> builder.key = Optional.of(value);
-                case "--key-file" -> builder.keyFile = Optional.of(Path.of(value));
-                case "--peer" -> builder.peers.add(parseUrl(value));
-                case "--every" -> builder.interval = parseSeconds(value);
-                default -> throw new UsageException("error.option", option);
-            }
-        } catch (IllegalArgumentException e) {
-            throw new UsageException("error.option", option + " " + value);
-        }
-    }
-
-    /** Adds a log; allows one main log and each shard once. */
-    private static void addLog(Builder builder, URI log) {
-        if (builder.logs.stream().map(RemoteLogMonitor::shard).anyMatch(RemoteLogMonitor.shard(log)::equals)) {
-            throw new IllegalArgumentException(log.toString());
-        }
-        builder.logs.add(log);
-    }
-
-    private static URI parseUrl(String value) {
-        URI uri = URI.create(value);
-        if (uri.getHost() == null || !("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
-            throw new IllegalArgumentException(value);
-        }
-        return uri;
     }
 
     /** Parses a listen address, defaulting to loopback. */
-    private static InetSocketAddress parseAddress(String value) {
-        int colon = value.lastIndexOf(':');
-        int port = Integer.parseInt(value.substring(colon + 1));
-        if (port < 0 || port > MAX_PORT) {
-            throw new IllegalArgumentException(value);
+    static final class AddressConverter implements ITypeConverter<InetSocketAddress> {
+        @Override
+        public InetSocketAddress convert(String value) {
+            int colon = value.lastIndexOf(':');
+            int port = Integer.parseInt(value.substring(colon + 1));
+            return new InetSocketAddress(colon < 0 ? "127.0.0.1" : value.substring(0, colon), port);
         }
-        return new InetSocketAddress(colon < 0 ? "127.0.0.1" : value.substring(0, colon), port);
-    }
-
-    private static Duration parseSeconds(String value) {
-        long seconds = Long.parseLong(value);
-        if (seconds < 1) {
-            throw new IllegalArgumentException(value);
-        }
-        return Duration.ofSeconds(seconds);
     }
 }

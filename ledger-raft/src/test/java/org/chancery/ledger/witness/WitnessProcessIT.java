@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** Runs {@code ./chancery witness} as a separate process, and verifies its cosignatures with third-party code. */
 @Tag(Suite.INTEROP)
@@ -154,8 +156,8 @@ class WitnessProcessIT {
     }
 
     private Outcome runWithShard(String name) {
-        String line = "--org w --once --data of-%3$s --key %1$s --log %2$s --log %2$s/ledgers/%3$s";
-        return run(List.of(line.formatted(log.key.verifierKey().text(), log.address(), name)
+        String line = "--org w --once --data %4$s --key %1$s --log %2$s --log %2$s/ledgers/%3$s";
+        return run(List.of(line.formatted(log.key.verifierKey().text(), log.address(), name, temp.resolve("of-" + name))
                 .split(" ")));
     }
 
@@ -181,7 +183,7 @@ class WitnessProcessIT {
                         data,
                         "--key",
                         log.key.verifierKey().text()),
-                List.of("--org", "w", "--log", log0, "--every", "0"),
+                List.of("--org", "w", "--log", log0, "--interval", "0"),
                 List.of("--org", "w", "--what", "x"),
                 List.of("--org"))) {
             Outcome outcome = run(arguments);
@@ -192,12 +194,25 @@ class WitnessProcessIT {
                 .contains("log.vkey");
     }
 
+    /** Runs a witness that only cosigns. */
+    static final class WitnessMain {
+        public static void main(String[] arguments) {
+            System.exit(execute(new PrintStream(System.out, true, StandardCharsets.UTF_8), arguments));
+        }
+
+        static int execute(PrintStream output, String... arguments) {
+            return new CommandLine(new WitnessCommand(Locale.ENGLISH, output, output, Optional.empty()))
+                    .setErr(new PrintWriter(output, true, StandardCharsets.UTF_8))
+                    .execute(arguments);
+        }
+    }
+
     private record Outcome(int code, String output) {}
 
     private Outcome run(List<String> arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream both = new PrintStream(out, true, StandardCharsets.UTF_8);
-        int code = new WitnessCommand(Locale.ENGLISH, both, both, Optional.empty()).run(temp, arguments);
+        int code = WitnessMain.execute(both, arguments.toArray(String[]::new));
         return new Outcome(code, out.toString(StandardCharsets.UTF_8));
     }
 
@@ -233,7 +248,7 @@ class WitnessProcessIT {
                         "-Duser.language=en",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        WitnessCommand.class.getName(),
+                        WitnessMain.class.getName(),
                         "--org",
                         "court.example/witness",
                         "--log",

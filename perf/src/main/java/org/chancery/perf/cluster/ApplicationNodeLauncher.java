@@ -56,10 +56,11 @@ public record ApplicationNodeLauncher(Path jar, MultiProcessCluster cluster) {
                         "-Xlog:cds*=off",
                         "-jar",
                         jar.toString(),
-                        "--server.port=" + port,
-                        "--chancery.data=" + data,
-                        "--chancery.origin=" + MultiProcessCluster.ORIGIN,
-                        "--spring.profiles.active=demo"));
+                        "run",
+                        "--port=" + port,
+                        "--data=" + data,
+                        "--set=chancery.origin=" + MultiProcessCluster.ORIGIN,
+                        "--profile=demo"));
         try (HttpClient http = HttpClient.newHttpClient()) {
             while (!isReady(http, port)) {
                 if (cluster.exitStatus(node).isPresent() || System.nanoTime() - start > BenchTarget.TIMEOUT.toNanos()) {

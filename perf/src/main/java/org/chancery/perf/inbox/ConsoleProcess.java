@@ -42,10 +42,11 @@ final class ConsoleProcess implements AutoCloseable {
                 "-Xmx" + HEAP_MEGABYTES + "m",
                 "-jar",
                 jar.toString(),
-                "--server.port=" + port,
-                "--chancery.data=" + data,
-                "--chancery.origin=" + InboxDataset.ORIGIN,
-                "--spring.profiles.active=demo"));
+                "run",
+                "--port=" + port,
+                "--data=" + data,
+                "--set=chancery.origin=" + InboxDataset.ORIGIN,
+                "--profile=demo"));
         process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())

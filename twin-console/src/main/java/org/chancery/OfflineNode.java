@@ -1,0 +1,51 @@
+package org.chancery;
+
+import java.nio.file.Files;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** A node's settings and ledger without its engine and console, for maintenance commands. */
+public final class OfflineNode implements AutoCloseable {
+
+    @EnableConfigurationProperties(ChanceryProperties.class)
+    static class PropertiesConfiguration {}
+
+    private final ConfigurableApplicationContext context;
+
+    /** Loads the settings from the same sources as a running node, with overrides as {@code --name=value}. */
+    public OfflineNode(String... arguments) {
+        context = new SpringApplicationBuilder(PropertiesConfiguration.class)
+                .web(WebApplicationType.NONE)
+                .run(arguments);
+    }
+
+    public ChanceryProperties properties() {
+        return context.getBean(ChanceryProperties.class);
+    }
+
+    public LedgerNodeConfig ledgerConfig() {
+        return NodeConfiguration.ledgerNodeConfig(properties().data(), properties());
+    }
+
+    public boolean hasLedger() {
+        return Files.isDirectory(properties().data()) && LedgerNode.isInitialized(ledgerConfig());
+    }
+
+    public boolean isLogOnly() {
+        return LogOnlyConfiguration.appliesTo(properties());
+    }
+
+    /** Starts the node's voters. The caller closes the result. */
+    public LedgerNode startLedger(DataDirectory directory) {
+        return NodeConfiguration.start(directory, properties());
+    }
+
+    @Override
+    public void close() {
+        context.close();
+    }
+}

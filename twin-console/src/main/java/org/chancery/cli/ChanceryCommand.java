@@ -1,0 +1,134 @@
+package org.chancery.cli;
+
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Optional;
+import org.chancery.engine.EngineNode;
+import org.chancery.ledger.LogKeyAdmin;
+import org.chancery.ledger.witness.WitnessCommand;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** The application's entry point. Parses the command line, runs a subcommand and reports its errors. */
+@Command(
+        name = "chancery",
+        description = "Runs public services as BPMN processes on a tamper-evident ledger.",
+        scope = ScopeType.INHERIT,
+        mixinStandardHelpOptions = true,
+        versionProvider = ChanceryCommand.VersionProvider.class,
+        usageHelpWidth = 100,
+        commandListHeading = "%nCommands:%n",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:Success, or a positive verdict.",
+            "1:A negative verdict (verify, witness, audit and repair only).",
+            "2:The command could not run."
+        })
+public final class ChanceryCommand {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--stacktrace", scope = ScopeType.INHERIT, description = "Print the stack trace of a fatal error.")
+    private boolean stackTrace;
+
+    private final CliTerminal terminal;
+
+    private ChanceryCommand(CliTerminal terminal) {
+        this.terminal = terminal;
+    }
+
+    public static void main(String[] arguments) {
+        CommandLine cli = create(CliTerminal.system());
+        int exitCode = cli.execute(arguments);
+        // After a successful start, a server's own threads keep the process alive.
+        if (exitCode != ExitCodes.OK || !(selected(cli.getParseResult()) instanceof ServerCommand)) {
+            System.exit(exitCode);
+        }
+    }
+
+    static CommandLine create(CliTerminal terminal) {
+        ChanceryCommand root = new ChanceryCommand(terminal);
+        return new CommandLine(root)
+                .addSubcommand(new RunCommand(terminal))
+                .addSubcommand(new ClusterCommand(terminal))
+                .addSubcommand(new JoinCommand(terminal))
+                .addSubcommand(new NodesCommand(terminal))
+                .addSubcommand(new ShardsCommand(terminal))
+                .addSubcommand(VerifySubcommand.create(terminal))
+                .addSubcommand(new WitnessCommand(
+                        terminal.locale(),
+                        terminal.out(),
+                        terminal.err(),
+                        Optional.of(EngineNode::newConformanceChecker)))
+                .addSubcommand(new AuditCommand(terminal))
+                .addSubcommand(new RepairCommand(terminal))
+                .addSubcommand(new BackupCommand(terminal))
+                .addSubcommand(new RestoreCommand(terminal))
+                .addSubcommand(new RekeyCommand(terminal))
+                .addSubcommand(new KeysCommand(terminal))
+                .addSubcommand(new HelpCommand())
+                .registerConverter(LogKeyAdmin.Officer.class, KeysCommand::parseOfficer)
+                .setExpandAtFiles(false) // a file to verify must never be read as options
+                .setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
+                .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))
+                .setExecutionStrategy(root::execute)
+                .setParameterExceptionHandler((invalid, arguments) -> root.reportUsageError(invalid))
+                .setExecutionExceptionHandler((failure, command, parsed) -> root.reportFailure(failure));
+    }
+
+    @Command(
+            name = "completion",
+            description = {"Print a completion script for Bash and Zsh.", "Load it with `source <(chancery completion)`."})
+    void printCompletionScript() {
+        terminal.out().print(AutoComplete.bash(spec.name(), spec.commandLine()));
+    }
+
+    private static Object selected(ParseResult parsed) {
+        return parsed.asCommandLineList().getLast().getCommand();
+    }
+
+    private int execute(ParseResult parsed) {
+        if (selected(parsed) instanceof WitnessCommand) {
+            // must precede any logging: the witness prints its own status messages
+            System.setProperty("logback.configurationFile", "witness-logback.xml");
+        }
+        try {
+            return new CommandLine.RunLast().execute(parsed);
+        } catch (Error failure) { // if uncaught, the exit code would be 1, which is a verdict
+            return reportFailure(failure);
+        }
+    }
+
+    private int reportUsageError(ParameterException invalid) {
+        String problem = invalid.getMessage().replaceAll("^Error: |\\.$", "").replaceAll("[\\p{Cc}\\p{Cf}]", " ");
+        String command = invalid.getCommandLine().getCommandSpec().qualifiedName();
+        return terminal.fail(terminal.message("usage-error", problem, command));
+    }
+
+    private int reportFailure(Throwable failure) {
+        if (stackTrace) {
+            failure.printStackTrace(terminal.err());
+        }
+        return terminal.fail(failure);
+    }
+
+    /** Reads the version from the jar's manifest. */
+    static final class VersionProvider implements IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            String version = ChanceryCommand.class.getPackage().getImplementationVersion();
+            return new String[] {"Chancery " + Objects.requireNonNullElse(version, "(not packaged)")};
+        }
+    }
+}

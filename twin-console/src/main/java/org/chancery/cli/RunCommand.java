@@ -1,0 +1,37 @@
+package org.chancery.cli;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.chancery.Application;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Starts a node in this process. */
+@Command(
+        name = "run",
+        description = {
+            "Start a node and its console.",
+            "A new data directory gets three voters on this machine. An existing one resumes where it stopped."
+        })
+final class RunCommand extends ServerCommand {
+
+    @Mixin
+    private NodeOptions options;
+
+    RunCommand(CliTerminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public Integer call() {
+        Map<String, String> settings = new LinkedHashMap<>();
+        settings.put("server.port", String.valueOf(port));
+        settings.put("spring.profiles.active", profile);
+        if (city) {
+            settings.put("chancery.city.enabled", "true");
+            settings.put("chancery.city.simulated", "true");
+        }
+        Application.node().run(options.springArguments(options.data, settings));
+        return ExitCodes.OK;
+    }
+}

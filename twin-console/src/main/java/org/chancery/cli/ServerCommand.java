@@ -1,0 +1,29 @@
+package org.chancery.cli;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Option;
+
+/** A command that starts nodes. It returns when they are ready and leaves them running. */
+abstract class ServerCommand implements Callable<Integer> {
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            defaultValue = "${env:SERVER_PORT:-8080}",
+            description = "The console's port. Default: `SERVER_PORT`, or 8080.")
+    int port;
+
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description = "`prod`, or `demo` with public passwords. Default: `SPRING_PROFILES_ACTIVE`, or `demo`.")
+    String profile;
+
+    @Option(names = "--city", description = "Add the twin of a simulated city. The data directory keeps this choice.")
+    boolean city;
+
+    ServerCommand(CliTerminal terminal) {
+        String active = terminal.environment().getOrDefault("SPRING_PROFILES_ACTIVE", "");
+        profile = active.isEmpty() ? "demo" : active;
+    }
+}

@@ -1,0 +1,2 @@
+/** The {@code chancery} command line. No other package depends on it. */
+package org.chancery.cli;
