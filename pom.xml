@@ -30,6 +30,8 @@
     <module>bpm-engine</module>
     <module>process-models</module>
     <module>twin-console</module>
+    <module>features</module>
+    <module>distribution</module>
     <module>perf</module>
   </modules>
 
@@ -44,6 +46,7 @@
     <ratis.version>3.3.0</ratis.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <canonicalization.version>1.1</canonicalization.version>
+    <picocli.version>4.7.7</picocli.version>
     <zstd.version>1.5.7-4</zstd.version>
     <jsqlparser.version>5.4</jsqlparser.version>
     <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
@@ -80,10 +83,6 @@
     <test.postgres.tags>database-fast &amp; ${test.tags}</test.postgres.tags>
     <test.reports>${maven.multiModuleProjectDirectory}/target/test-reports/${project.artifactId}</test.reports>
     <test.access>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.access>
-
-    <!-- Only twin-console is an application; elsewhere a repackage would leave an empty jar. -->
-    <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
-    <spring-boot.run.skip>true</spring-boot.run.skip>
   </properties>
 
   <dependencyManagement>
@@ -149,6 +148,11 @@
         <groupId>io.github.erdtman</groupId>
         <artifactId>java-json-canonicalization</artifactId>
         <version>${canonicalization.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>
@@ -217,6 +221,23 @@
         <groupId>org.chancery</groupId>
         <artifactId>process-models</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>process-models</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>twin-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>twin-console</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
     </dependencies>
   </dependencyManagement>

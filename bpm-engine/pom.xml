@@ -137,6 +137,7 @@
             </goals>
             <configuration>
               <includes>
+                <include>org/chancery/engine/*.class</include>
                 <include>org/chancery/engine/fixtures/*</include>
               </includes>
               <excludes>

@@ -57,11 +57,24 @@
       <version>${jts.version}</version>
     </dependency>
     <dependency>
-      <!-- The city's benches run on the application's class path. So it is built first, too: InboxBenchIT starts it. -->
+      <!-- The city's benchmarks run on the application's class path. -->
       <groupId>org.chancery</groupId>
       <artifactId>twin-console</artifactId>
       <version>${project.version}</version>
-      <classifier>twin</classifier>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- Only so that it is built first: InboxBenchIT starts it. -->
+      <groupId>org.chancery</groupId>
+      <artifactId>distribution</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -94,7 +107,7 @@
             </configurationParameters>
           </properties>
           <systemPropertyVariables>
-            <chancery.test.application>${project.basedir}/../twin-console/target/twin-console-${project.version}.jar</chancery.test.application>
+            <chancery.test.application>${project.basedir}/../distribution/target/distribution-${project.version}.jar</chancery.test.application>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -9,12 +9,7 @@
   </parent>
   <artifactId>twin-console</artifactId>
   <name>Chancery :: twin-console</name>
-  <description>The web console, its composition root, and later the city twin.</description>
-
-  <properties>
-    <spring-boot.repackage.skip>false</spring-boot.repackage.skip>
-    <spring-boot.run.skip>false</spring-boot.run.skip>
-  </properties>
+  <description>The application without its feature modules: web console, command line and city twin.</description>
 
   <dependencies>
     <dependency>
@@ -94,6 +89,10 @@
       <groupId>io.github.openhtmltopdf</groupId>
       <artifactId>openhtmltopdf-pdfbox</artifactId>
       <version>${openhtmltopdf.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jsoup</groupId>
@@ -253,23 +252,21 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- for perf to compile against, which it cannot against an application's jar -->
-            <id>twin</id>
+            <!-- Fixtures for the tests of feature modules. -->
+            <id>fixtures</id>
             <goals>
-              <goal>jar</goal>
+              <goal>test-jar</goal>
             </goals>
             <configuration>
-              <classifier>twin</classifier>
               <includes>
-                <include>org/chancery/twin/**</include>
+                <include>org/chancery/console/*.class</include>
               </includes>
+              <excludes>
+                <exclude>**/*IT*.class</exclude>
+              </excludes>
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.springframework.boot</groupId>
-        <artifactId>spring-boot-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

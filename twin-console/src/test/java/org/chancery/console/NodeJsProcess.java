@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.testkit.GeneratedPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,7 @@ import org.chancery.testkit.Tool;
  */
 public final class NodeJsProcess implements AutoCloseable {
 
-    private static final Path SOURCES = Path.of("src", "test", "node");
+    private static final Path SOURCES = GeneratedPage.repositoryRoot().resolve("twin-console/src/test/node");
 
     /** One per forked JVM, because they install and run concurrently. */
     private static final Path WORK_DIRECTORY = Path.of("target", "node", System.getProperty("chancery.fork", "alone"))

@@ -48,9 +48,9 @@ class SchemaModulesTest {
 
     @Test
     void imagesOfAMissingOrDifferentModuleAreRejected() {
-        byte[] images = write(complete, "CH_CASE", "CH_NOTICE");
+        byte[] images = write(complete, "CH_CASE", "CH_CONTACT");
 
-        assertThat(read(complete, images)).containsExactly("CH_CASE", "CH_NOTICE");
+        assertThat(read(complete, images)).containsExactly("CH_CASE", "CH_CONTACT");
         for (GatedSchema other : List.of(withoutNotifications, changedNotifications)) {
             assertThatThrownBy(() -> read(other, images))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -60,7 +60,8 @@ class SchemaModulesTest {
 
     private static byte[] write(GatedSchema schema, String... tables) {
         List<RowImage> images = Stream.of(tables)
-                .map(name -> RowImage.delete(schema.find(name).orElseThrow(), new Object[] {"key"}))
+                .map(name -> schema.find(name).orElseThrow())
+.map(table -> RowImage.delete(table, table.name().equals("CH_CONTACT") ? new Object[] {"key", "mail"} : new Object[] {"key"}))
                 .toList();
         return new RowImageWriter(0).writeImages(images, schema).toBytes();
     }

@@ -1,0 +1,61 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.chancery</groupId>
+    <artifactId>chancery</artifactId>
+    <version>${revision}</version>
+  </parent>
+  <artifactId>distribution</artifactId>
+  <name>Chancery :: distribution</name>
+  <description>Packages the application with the feature modules that it ships.</description>
+
+  <properties>
+    <start-class>org.chancery.cli.ChanceryCommand</start-class>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>twin-console</artifactId>
+    </dependency>
+    <!-- The installed features. -->
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>ratings</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>ledger-raft</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+</project>
