@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.chancery.engine.Actor;
 
 /**
- * The NGSI-LD API (ETSI GS CIM 009), modelled on its HTTP binding (clause 6). {@code docs/NGSI-LD.md} lists the
+ * The NGSI-LD API (ETSI GS CIM 009), modelled on its HTTP binding (clause 6). {@code docs/reference/ngsi-ld.md} lists the
  * supported subset. Users with access to the {@linkplain DigitalTwin#readModel read model} may read; city operators and
  * administrators may write. Thread-safe.
  */

@@ -30,7 +30,7 @@ import org.chancery.perf.faults.MultiProcessCluster;
 import org.chancery.perf.gate.EngineVariant;
 
 /**
- * {@code ./chancery bench restart [p01|small [cases [rounds [directory [postgresql]]]]]}: measures restarts of three
+ * {@code ./chancery bench restart [registration|small [cases [rounds [directory [postgresql]]]]]}: measures restarts of three
  * nodes with 10,000 open cases, either business registrations or a model with one task and two jobs. Each round
  * restarts a standby, then kills and restarts the leader under load. A node counts as serving once it shows all cases
  * and has completed a task. Nodes run ledger, engine and job executor on H2 or PostgreSQL, without the console.
@@ -40,9 +40,9 @@ import org.chancery.perf.gate.EngineVariant;
  */
 public final class RestartBench {
 
-    private static final String USAGE = "restart [p01|small [CASES [ROUNDS [DIR [postgresql]]]]]";
+    private static final String USAGE = "restart [registration|small [CASES [ROUNDS [DIR [postgresql]]]]]";
     private static final Map<String, Class<?>> PROGRAMS =
-            Map.of("p01", LoadTestNode.class, "small", FaultTestNode.class);
+            Map.of("registration", LoadTestNode.class, "small", FaultTestNode.class);
     private static final int CLIENTS = 8;
     private static final int LOAD_SECONDS = 15;
     private static final long SCAN_PERIOD_SECONDS = 30;
@@ -61,7 +61,7 @@ public final class RestartBench {
 
     /** Runs the benchmark. Exits with status 2 if the arguments are invalid. */
     public static void run(String[] arguments) throws Exception {
-        String model = arguments.length > 0 ? arguments[0] : "p01";
+        String model = arguments.length > 0 ? arguments[0] : "registration";
         boolean postgres = arguments.length == 5 && arguments[4].equals("postgresql");
         if (!PROGRAMS.containsKey(model) || arguments.length > 4 && !postgres) {
             System.err.println("Nothing was started. Call it so: bench " + USAGE);
@@ -86,11 +86,11 @@ public final class RestartBench {
             RestartBench bench = new RestartBench(cluster, size.get(0));
             bench.fill();
             bench.measure(size.get(1));
-            if (model.equals("p01")) {
+            if (model.equals("registration")) {
                 bench.measureTamperDetection(size.get(1));
             }
             Optional<ApplicationNodeLauncher> application =
-                    ApplicationNodeLauncher.of(cluster).filter(any -> !postgres && model.equals("p01"));
+                    ApplicationNodeLauncher.of(cluster).filter(any -> !postgres && model.equals("registration"));
             if (application.isPresent()) {
                 bench.measure(application.get(), size.get(1));
             }

@@ -69,7 +69,7 @@ public final class ConformanceCostBench {
             SyntheticCaseLog log = createLog(ledgerNode.ledger(), before, CONCURRENT_CASES);
             long size = log.roundToWholeCases(entries);
             System.out.printf(
-                    "JUDGES: %d entries, cases of P01 of %d entries each, %d at a time%n",
+                    "JUDGES: %d entries, registration cases of %d entries each, %d at a time%n",
                     size, log.entriesPerCase(), CONCURRENT_CASES);
             ConformanceCostBench bench = new ConformanceCostBench(directory, engine, log);
             bench.measureChecker(log.roundToWholeCases(WARM_UP), false);

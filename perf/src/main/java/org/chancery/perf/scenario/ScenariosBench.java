@@ -77,7 +77,7 @@ public final class ScenariosBench {
             return time(scenarios, files.with(Map.of("est.bpmn", changed)), LONGEST);
         });
         report(
-                "all of P01",
+                "all scenarios",
                 ROUNDS,
                 round -> time(scenarios, files, files.texts().keySet()));
     }

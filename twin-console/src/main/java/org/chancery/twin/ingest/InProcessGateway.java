@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.chancery.engine.EngineException;
 import org.chancery.twin.DeviceUplink;
 
-/** An in-process device gateway. It follows docs/DEVICES.md like any other, and reconnects automatically. */
+/** An in-process device gateway. It follows docs/reference/device-protocol.md and reconnects automatically. */
 final class InProcessGateway implements DeviceUplink {
 
     /** Applies to an unreachable broker. There is no timeout under backpressure. */

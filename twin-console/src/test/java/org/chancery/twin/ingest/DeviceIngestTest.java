@@ -302,7 +302,7 @@ class DeviceIngestTest {
         return fixture.report(device, number, then, Map.of(CityVocabulary.OCCUPANCY, 11));
     }
 
-    /** Builds a clock message as specified in docs/DEVICES.md. */
+    /** Builds a clock message as specified in docs/reference/device-protocol.md. */
     private String clockMessage(String device, long number, Instant time) {
         String text = "clock " + device + " " + number + " " + time.toEpochMilli() + " {}";
         return fixture.keys.get(device).sign(text) + " " + text;

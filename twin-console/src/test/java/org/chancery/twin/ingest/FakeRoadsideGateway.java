@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.chancery.twin.DeviceUplink;
 
 /**
- * A roadside gateway that survives node failures as docs/DEVICES.md specifies: it keeps its keys, sequence numbers and
+ * A roadside gateway that survives node failures as docs/reference/device-protocol.md specifies: it keeps its keys, sequence numbers and
  * unacknowledged messages, and tries each node in turn. It works only when {@linkplain #poll polled}. Not thread-safe.
  */
 public final class FakeRoadsideGateway implements AutoCloseable {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests with independent tools: Debian's Mosquitto, its clients, and openssl as used in docs/DEVICES.md. */
+/** Tests with independent tools: Mosquitto, its clients, and openssl as used in docs/how-to/connect-a-device.md. */
 @Requires({Tool.MOSQUITTO, Tool.OPENSSL})
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag(Suite.INTEROP)
@@ -153,7 +153,7 @@ class MosquittoInteropTest {
     }
 
     private static String documentedScript() throws IOException {
-        String page = Files.readString(Path.of("../docs/DEVICES.md"));
+        String page = Files.readString(Path.of("../docs/how-to/connect-a-device.md"));
         int from = page.indexOf("```sh\n") + "```sh\n".length();
         return page.substring(from, page.indexOf("```", from));
     }

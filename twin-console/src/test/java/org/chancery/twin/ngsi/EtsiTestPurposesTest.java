@@ -174,11 +174,14 @@ class EtsiTestPurposesTest {
 
     @Test
     void documentationNamesExactlyThese() throws IOException {
-        assertThat(Files.readAllLines(Path.of("../docs/NGSI-LD.md")))
-                .filteredOn(line -> line.matches("\\| \\d{3}_.*") && !line.contains("| MQTT: "))
-                .containsExactlyElementsOf(purposes()
-                        .map(purpose ->
-                                "| " + String.join(" | ", purpose.getName().split(" ", 3)) + " |")
+        Map<String, String> idsByClause = new HashMap<>();
+        purposes()
+                .map(purpose -> purpose.getName().split(" ", 3))
+                .forEach(name -> idsByClause.merge(name[1], name[0], (ids, id) -> ids + ", " + id));
+        assertThat(Files.readAllLines(Path.of("../docs/reference/ngsi-ld-conformance.md")))
+                .filteredOn(line -> line.startsWith("- §"))
+                .containsExactlyInAnyOrderElementsOf(idsByClause.entrySet().stream()
+                        .map(clause -> "- §" + clause.getKey() + ": " + clause.getValue())
                         .toList());
     }
 }
