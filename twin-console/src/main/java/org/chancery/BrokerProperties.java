@@ -10,16 +10,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * MQTT broker settings, under {@code chancery.city.broker.*}. Devices always connect over TLS.
  *
- * @param external whether to use an external broker; default false
- * @param host the embedded broker's bind address, or the external broker's host; default loopback
- * @param port default: a free port for the embedded broker, 8883 for an external one
- * @param certificate PEM file with the embedded broker's chain (default: generated), or with the certificates trusted
- *     for an external broker (default: Java's trust store)
- * @param key the embedded broker's private key, PKCS#8 in PEM
- * @param user the twin's user name at an external broker; default {@code chancery}
+ * @param external whether to use an external broker
+ * @param host the embedded broker's bind address, or the external broker's host
+ * @param port 0 means a free port for the embedded broker, and 8883 for an external one
+ * @param certificate PEM file with the embedded broker's chain (default: a generated {@code twin/broker.crt}), or with
+ *     the certificates trusted for an external broker (default: Java's trust store)
+ * @param key the embedded broker's private key, PKCS#8 in PEM; use the same on all nodes
+ * @param user the twin's user name at an external broker
  * @param passwordFile file whose first line is that user's password
- * @param skew maximum difference between a message's timestamp and its arrival; default two minutes
- * @param room maximum number of queued messages before backpressure applies; default 20,000
+ * @param skew maximum difference between a message's timestamp and its arrival
+ * @param room maximum number of queued messages before backpressure applies
  */
 @ConfigurationProperties("chancery.city.broker")
 public record BrokerProperties(

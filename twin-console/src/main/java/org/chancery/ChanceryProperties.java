@@ -12,25 +12,22 @@ import org.springframework.util.unit.DataSize;
 /**
  * Node settings, under {@code chancery.*}.
  *
- * @param data directory for the voters' logs, the engine database and accounts; default {@code data} in the working
- *     directory
- * @param origin name of the log and first line of every checkpoint; must not change once the log has an entry; default
- *     {@code chancery.local/main}
- * @param zone the office's time zone, used to display times and count legal days; default {@code Asia/Shanghai}
+ * @param data directory for the voters' logs, the engine database and accounts
+ * @param origin name of the log and first line of every checkpoint; must not change once the log has an entry
+ * @param zone the office's time zone, used to display times and count legal days
  * @param calendars directory of custom holiday calendars, one file per year, which override the bundled ones; default
  *     {@code calendars} in the data directory, if it exists
  * @param voters the voters in this process
  * @param database the engine database
  * @param strangers per-address rate limit for anonymous receipt requests
  * @param signatures signature algorithms in addition to Ed25519
- * @param diskFloor free space on the data directory's fullest disk below which writes stop; 0 disables the check;
- *     default 512 MB
+ * @param diskFloor free space on the data directory's fullest disk below which writes stop; 0 disables the check
  * @param operatorToken file whose first line is the token required to read {@code /actuator/prometheus}; default
  *     {@code node.token} in the data directory, created on first start
  * @param withDatabase whether to start a log-only node as a standby, so that its console can be used for a membership
- *     change when too few others are left; default false
+ *     change when too few others are left
  * @param directDeployment whether an analyst may deploy over REST without a second approver; for development and test
- *     pipelines; must be the same on all nodes; default false
+ *     pipelines; must be the same on all nodes
  */
 @ConfigurationProperties("chancery")
 public record ChanceryProperties(
@@ -56,16 +53,15 @@ public record ChanceryProperties(
     /**
      * The voters in this process.
      *
-     * @param ports one loopback port per voter; 0 selects a free port, which is then persisted; default three free
-     *     ports
+     * @param ports one loopback port per voter; 0 selects a free port, which is then persisted
      */
     public record Voters(@DefaultValue({"0", "0", "0"}) List<Integer> ports) {}
 
     /**
      * Rate limit for anonymous receipt requests, per client address.
      *
-     * @param burst maximum burst size; default 120
-     * @param perMinute refill rate in requests per minute; default 120
+     * @param burst anonymous receipt requests allowed in a burst, per IPv4 address or IPv6 /64
+     * @param perMinute refill rate in requests per minute
      */
     public record AnonymousRateLimit(
             @DefaultValue("120") int burst,
@@ -84,10 +80,10 @@ public record ChanceryProperties(
      * Ed25519.
      *
      * @param records algorithm with which this node signs its records, using its own key: {@code none},
-     *     {@code ed25519}, {@code p256} or {@code sm2}; default {@code none}
+     *     {@code ed25519}, {@code p256} or {@code sm2}; may change at any restart
      * @param further additional checkpoint algorithms: {@code p-256}, {@code sm2} or both; each has its own key and
-     *     adds a signature line; default none
-     * @param token the PKCS#11 token that holds a non-exportable P-256 key; default none
+     *     adds a signature line
+     * @param token the PKCS#11 token that holds a non-exportable P-256 key
      */
     public record Signatures(
             @DefaultValue("none") RecordSignatures records,
@@ -105,11 +101,10 @@ public record ChanceryProperties(
     /**
      * A PKCS#11 token, such as an HSM.
      *
-     * @param library the vendor's PKCS#11 library; if empty (the default), no token is used
-     * @param slot the slot number; default 0
-     * @param key label of the key and its certificate; default {@code log}
-     * @param recordsKey label of this node's P-256 record signing key; if empty (the default), that key is stored in a
-     *     file
+     * @param library the vendor's PKCS#11 library; if empty, no token is used
+     * @param slot the slot number
+     * @param key label of the P-256 log key and its certificate
+     * @param recordsKey label of this node's P-256 record signing key; if empty, that key is stored in a file
      * @param pinFile owner-only file whose first line is the user PIN
      */
     public record Token(
@@ -128,13 +123,11 @@ public record ChanceryProperties(
     /**
      * The engine database. If lost, it is rebuilt from the ledger.
      *
-     * @param kind {@code h2} (embedded, in the data directory) or {@code postgres}; default {@code h2}
-     * @param url JDBC URL, without a password, of a PostgreSQL database (15 or newer) that no other node uses; only for
-     *     {@code postgres}
-     * @param user a user who owns the database or may create tables in it; only for {@code postgres}
-     * @param passwordFile file whose first line is the password; only for {@code postgres}
-     * @param password the password, for environments that pass secrets as variables; only for {@code postgres}, and
-     *     only if no file is set
+     * @param kind {@code h2} (embedded, in the data directory) or {@code postgres}
+     * @param url JDBC URL, without a password, of a PostgreSQL database (15 or newer) that no other node uses
+     * @param user a PostgreSQL user who owns the database or may create tables in it
+     * @param passwordFile file whose first line is the password
+     * @param password the password, for environments that pass secrets as variables; used only if no file is set
      */
     public record Database(
             @DefaultValue("h2") Kind kind,

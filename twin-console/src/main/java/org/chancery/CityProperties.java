@@ -5,14 +5,13 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * City twin settings, under {@code chancery.city.*}. They must be the same on all nodes.
+ * City twin settings, under {@code chancery.city.*}. Keep them equal on all nodes.
  *
- * @param enabled whether the twin runs; default false
- * @param simulated whether a simulated town sends readings; for demos only; default false
- * @param seed random seed of the simulation; default 1
- * @param sensors number of simulated devices, up to 100,000; default 2,000
- * @param notifyHosts allowed hosts for NGSI-LD subscription callbacks, each {@code host} or {@code host:port}; default
- *     none
+ * @param enabled whether the twin runs; a leader without it accepts no readings
+ * @param simulated whether a simulated town sends readings; for demos only
+ * @param seed random seed of the simulation
+ * @param sensors number of simulated devices, up to 100,000; at least 237 are created
+ * @param notifyHosts allowed hosts for NGSI-LD subscription callbacks, each {@code host} or {@code host:port}
  */
 @ConfigurationProperties("chancery.city")
 public record CityProperties(

@@ -12,13 +12,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Upload settings, under {@code chancery.documents.*}. They must be the same on all nodes.
+ * Upload settings, under {@code chancery.documents.*}. Keep them equal on all nodes. Withdrawn documents count towards
+ * the limits. Files reach ClamAV unencrypted, so run it on loopback, with {@code AlertExceedsMax} and
+ * {@code AlertEncrypted}. For another scanner, provide a {@link VirusScanner} bean.
  *
  * @param largest maximum size of a document; at most 5 MB
  * @param perCase total number of documents that the applicant, and each organisation, may add to a case
- * @param perApplicant maximum upload volume per applicant and year
- * @param draftsPerHour limit per user, see {@link UploadQuota}
- * @param commentsPerHour limit per user
+ * @param perApplicant maximum upload volume per applicant and shard in 365 days
+ * @param draftsPerHour form draft saves per user; each started 4 KiB counts once
+ * @param commentsPerHour comments and internal status changes per user
+ * @param types allowed file types, detected by content; macros are rejected
  * @param clamd {@code host:port} of the ClamAV daemon; if empty and no other scanner exists, uploads are not scanned
  * @param scanPatience timeout for scanning one document
  */

@@ -11,16 +11,18 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Mail server settings for notifications, under {@code chancery.mail.*}. They must be the same on all nodes.
+ * Mail server settings for notifications, under {@code chancery.mail.*}. Keep them equal on all nodes. Undelivered mail
+ * is retried for a day, unless the server may have accepted it. For another channel, provide a
+ * {@code NotificationChannel} bean and the message {@code channel.NAME}.
  *
- * @param host the server's name, which must match its certificate; if empty (the default), no mail is sent
- * @param port default 587
- * @param security default {@code starttls}
- * @param user the SMTP user name; default none
+ * @param host the server's name, which must match its certificate; if empty, no mail is sent
+ * @param port the SMTP port
+ * @param security {@code starttls}, {@code tls}, or {@code none} for a local relay without a password
+ * @param user the SMTP user name
  * @param passwordFile file whose first line is that user's password
  * @param from the sender's address, optionally with a name; its domain is used in each Message-ID
- * @param console the console's public URL, for links; default none
- * @param timeout timeout for connecting and for each reply; default 20 s
+ * @param console the console's public URL, for links
+ * @param timeout timeout for connecting and for each reply
  */
 @ConfigurationProperties("chancery.mail")
 public record SmtpProperties(

@@ -12,15 +12,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Login settings, under {@code chancery.login.*}. They must be the same on all nodes. The idle timeout is
- * {@code server.servlet.session.timeout}.
+ * Login settings, under {@code chancery.login.*}. Keep them equal on all nodes. The idle timeout is
+ * {@code server.servlet.session.timeout}, by default 30 minutes.
  *
- * @param longest maximum session lifetime regardless of activity; default 12 hours
+ * @param longest maximum session lifetime regardless of activity
  * @param atOnce maximum sessions per user across all nodes; a further login ends the least recently used; 0 means no
- *     limit; default 5, unlimited in the demo, whose accounts are shared
- * @param recordEach interval for recording logins in the ledger; failures are recorded every fifth time; default one
- *     minute
- * @param provider an identity provider in addition to local accounts; default none
+ *     limit, as in the demo, whose accounts are shared
+ * @param recordEach interval for recording logins in the ledger; failures are recorded every fifth time
+ * @param provider an identity provider in addition to local accounts
  */
 @ConfigurationProperties("chancery.login")
 public record LoginProperties(
@@ -38,13 +37,13 @@ public record LoginProperties(
     /**
      * An OpenID Connect provider.
      *
-     * @param issuer the issuer exactly as in its tokens; if empty (the default), no provider is used
+     * @param issuer the OpenID Connect issuer, exactly as in its tokens; if empty, no provider is used
      * @param clientId this installation's client id
-     * @param clientSecretFile file whose first line is the client secret; default none, for a public client
+     * @param clientSecretFile file whose first line is the client secret; omit it for a public client
      * @param name display name on the login page; default the issuer's host
-     * @param singleSignOn whether a session at the provider is accepted without reauthentication; default false, since
-     *     signing out at a shared counter would otherwise have no effect
-     * @param grants mappings from claims to permissions; default none
+     * @param singleSignOn whether a session at the provider is accepted without reauthentication; if so, signing out at
+     *     a shared counter may have no effect
+     * @param grants mappings from claims to permissions
      */
     public record Provider(
             @DefaultValue("") String issuer,
@@ -83,6 +82,7 @@ public record LoginProperties(
      * @param when {@code realm:ROLE} (in {@code realm_access.roles}), {@code client:ROLE} (in this client's
      *     {@code resource_access}), {@code group:GROUP} (in {@code groups}), or {@code otherwise} for users who match
      *     no other grant
+     * @param roles the roles granted
      * @param organisation the user's organisation; may come from another of the user's grants
      * @param groups candidate groups whose tasks the user may claim
      */
