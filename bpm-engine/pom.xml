@@ -106,7 +106,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
-            <!-- what depends on the database runs on PostgreSQL too; skipped where there is no server (ADR 0026) -->
+            <!-- Repeats database-dependent tests on PostgreSQL; skipped if it is not installed (ADR 0026). -->
             <id>on-postgresql</id>
             <goals>
               <goal>test</goal>
@@ -116,7 +116,7 @@
               <excludedGroups>h2-only</excludedGroups>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
               <reportNameSuffix>postgresql</reportNameSuffix>
-              <!-- a process deletes its server's files as it ends; that takes long where they lie on a disk -->
+              <!-- Each fork deletes its server's files on exit, which is slow on a disk. -->
               <forkedProcessExitTimeoutInSeconds>300</forkedProcessExitTimeoutInSeconds>
               <systemPropertyVariables>
                 <chancery.database>postgresql</chancery.database>
@@ -130,7 +130,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- what later modules' tests and the benches use too -->
+            <!-- Fixtures shared with other modules' tests and the benchmarks. -->
             <id>trial</id>
             <goals>
               <goal>test-jar</goal>

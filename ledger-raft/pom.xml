@@ -45,7 +45,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Without test.jvm: these hash most of the time, five times as fast with the optimizing compiler. -->
+          <!-- No test.jvm: these tests mostly hash, which the optimizing compiler makes five times faster. -->
           <argLine>${test.access} ${test.memory} ${test.keys}</argLine>
         </configuration>
       </plugin>
@@ -54,7 +54,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- forgeries that the browser's verifier is tried with too, and ports for clusters -->
+            <!-- Shares forged receipts for the browser verifier's tests, and port allocation for clusters. -->
             <id>forgeries</id>
             <goals>
               <goal>test-jar</goal>
@@ -74,10 +74,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- They wait for elections most of the time. -->
+          <!-- These tests mostly wait for elections. -->
           <forkCount>4</forkCount>
           <environmentVariables>
-            <!-- SoftHSM takes its settings from here; a test writes them. -->
+            <!-- SoftHSM's configuration file, which a test writes. -->
             <SOFTHSM2_CONF>${project.build.directory}/softhsm/softhsm2.conf</SOFTHSM2_CONF>
           </environmentVariables>
         </configuration>

@@ -17,19 +17,19 @@
       <artifactId>process-models</artifactId>
     </dependency>
     <dependency>
-      <!-- benches are trials: org.chancery.engine.fixtures -->
+      <!-- The benchmarks use the test fixtures in org.chancery.engine.fixtures. -->
       <groupId>org.chancery</groupId>
       <artifactId>bpm-engine</artifactId>
       <type>test-jar</type>
     </dependency>
     <dependency>
-      <!-- Gatling's open parts: without gatling-charts-highcharts, which draws its reports -->
+      <!-- Only Gatling's open-source parts, so no gatling-charts-highcharts and no reports. -->
       <groupId>io.gatling</groupId>
       <artifactId>gatling-app</artifactId>
       <version>3.15.1</version>
       <exclusions>
         <exclusion>
-          <!-- for checks of XML, which are not made; it is under the MPL, and would take the place of the JDK's XPath -->
+          <!-- Only for XML checks, which we do not use. It is MPL-licensed and would replace the JDK's XPath. -->
           <groupId>net.sf.saxon</groupId>
           <artifactId>*</artifactId>
         </exclusion>
@@ -57,7 +57,7 @@
       <version>${jts.version}</version>
     </dependency>
     <dependency>
-      <!-- The city's benches run on the application's class path. So it is built first, too: InboxBenchIT starts it. -->
+      <!-- The city benchmarks need the application's class path. This also builds it before InboxBenchIT. -->
       <groupId>org.chancery</groupId>
       <artifactId>twin-console</artifactId>
       <version>${project.version}</version>
@@ -81,9 +81,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- the JVMs that fault runs start and kill share classes, which they can from jars only -->
+          <!-- The JVMs of fault runs use class data sharing, which works only with jars. -->
           <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
-          <!-- one cluster at a time; beside it runs only what is marked @Execution(CONCURRENT) -->
+          <!-- One cluster at a time; only tests marked @Execution(CONCURRENT) run beside it. -->
           <forkCount>1</forkCount>
           <properties>
             <configurationParameters>
@@ -103,7 +103,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- where Gatling's jars lie, for ./chancery bench inbox -->
+            <!-- Gatling's class path, for ./chancery bench inbox. -->
             <phase>package</phase>
             <goals>
               <goal>build-classpath</goal>

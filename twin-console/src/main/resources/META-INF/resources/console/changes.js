@@ -1,17 +1,17 @@
-// The two halves of changes.SideBySide: a module, imported where it is called.
+// Synchronises the two panes of SideBySideDiff. Imported on demand.
 
-/** Below this the names of tasks cannot be read. */
+/** Task names are unreadable below this zoom. */
 const READABLE = 0.65;
 const AROUND = 90;
 
-/** For each half its diagram, once that is drawn; undefined if it has none. */
+/** Each pane's diagram once it is rendered, or undefined if it has none. */
 async function diagramsOf(pair) {
   const diagrams = [...pair.children].map((half) => half.querySelector('chancery-diagram'));
   await Promise.allSettled(diagrams.map((diagram) => diagram?.drawn));
   return diagrams.map((diagram) => (diagram?.viewer ? diagram : undefined));
 }
 
-/** Brings these elements to the middle, near enough to be read: all if they fit, else the first. */
+/** Centres the elements at a readable zoom: all if they fit, otherwise the first. */
 function centre(diagram, elements) {
   const canvas = diagram.viewer.get('canvas');
   const root = canvas.findRoot(elements[0]);
@@ -52,7 +52,7 @@ function follow(leader, follower) {
   });
 }
 
-/** Moving or zooming either diagram moves the other; both begin where something is marked. Tables scroll alike. */
+/** Links the diagrams' panning and zooming, starting at a highlighted change. Also links table scrolling. */
 export async function keepInStep(pair) {
   const halves = [...pair.children];
   halves.forEach((half, side) => {
@@ -87,7 +87,7 @@ function find(half, id) {
   );
 }
 
-/** @param {string[]} ids of one element in the earlier and in the later edition; empty where it has no place */
+/** @param {string[]} ids an element's ids in the earlier and later revision; empty where it is absent */
 export async function goTo(pair, ids) {
   const diagrams = await diagramsOf(pair);
   pair.querySelectorAll('.is-sought').forEach((one) => one.classList.remove('is-sought'));

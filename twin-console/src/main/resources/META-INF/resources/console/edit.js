@@ -1,4 +1,4 @@
-// What only the browser can do for the screen that edits a draft's files.
+// Client-side helpers for the draft editor screen.
 (() => {
   window.addEventListener('beforeunload', (event) => {
     if (!document.querySelector(".edit-desk :is([data-unsent], [data-state='unsaved'])")) return;

@@ -1,13 +1,13 @@
-// The keyboard never has to begin again at the top: where the server takes away what had the focus, it goes on nearby.
+// Moves the focus to a nearby element when the server removes the focused one.
 (() => {
   const PLACES = ['.notice', 'h1, h2, h3', 'a[href], button, summary, input, select, textarea'];
-  /** A button is switched off while it acts, and the server may name a better place with its answer. */
+  /** A button is disabled during its request, and the response may set the focus itself. */
   const SETTLE_MILLIS = 150;
 
-  /** What has the focus, and all that it stands in: once it is gone it has no parents to ask for. */
+  /** The focused element and its ancestors, which cannot be looked up after its removal. */
   let way = [];
   let screen = document.querySelector('.screen');
-  /** Whether the focus has to stay in sight: not for whoever points, or scrolls away from it. */
+  /** Whether to keep the focus in view; false after pointer use or scrolling. */
   let followed = false;
   let timer;
 
@@ -20,7 +20,7 @@
     element.focus({ preventScroll: true });
   }
 
-  /** The same control, though it may have been drawn anew. */
+  /** The same control, even if it was re-rendered. */
   function again() {
     const same = way[0].id ? document.getElementById(way[0].id) : way[0];
     if (same && usable(same)) put(same);
@@ -35,7 +35,7 @@
     }
   }
 
-  /** What was added above it may have pushed the focus out of the window. */
+  /** Content added above may have pushed the focus out of the viewport. */
   function settle() {
     if (busy()) {
       timer = setTimeout(settle, SETTLE_MILLIS);
@@ -46,7 +46,7 @@
     if (followed && focused.offsetHeight < innerHeight / 2) focused.scrollIntoView({ block: 'nearest' });
   }
 
-  /** A new screen is read from its heading on, as a new page would be. */
+  /** A new screen starts at its heading, like a new page. */
   function arrive() {
     const now = document.querySelector('.screen');
     const heading = now?.querySelector('h1');
@@ -60,7 +60,7 @@
   document.addEventListener('wheel', () => (followed = false), { passive: true });
   document.addEventListener('pointerdown', () => {
     followed = false;
-    way = []; // whoever points at nothing wants the focus nowhere
+    way = []; // a click on the background clears the focus
   });
 
   new MutationObserver(() => {

@@ -1,4 +1,4 @@
-// The inbox's list is one stop for Tab, and the arrows rove in it.
+// Roving tabindex: the inbox list is one tab stop, and arrow keys move within it.
 (() => {
   const CONTROLS = 'a, input';
 

@@ -1,4 +1,4 @@
-// The shortcuts that KeyHelp lists. They act in the browser alone, on what a screen has marked with data-key.
+// The shortcuts listed by KeyboardShortcutsDialog. They act in the browser, on elements marked with data-key.
 (() => {
   const KEYS = {
     'Alt+K': 'search',
@@ -10,11 +10,11 @@
     'Ctrl+Shift+F': 'filters',
   };
   const PRESSED = ['next', 'claim'];
-  /** Where search and the next task are found by whoever asks for them on another page. */
+  /** The fallback page for the search and next-task shortcuts. */
   const ELSEWHERE = { search: ['inbox', 'cases'], next: ['inbox'] };
   const FIELDS = 'input, select, textarea';
   const TYPED = ['search', 'form', 'papers'];
-  /** A task's form begins with the application, which is only read. */
+  /** A task's form starts with the read-only application. */
   const EDITABLE = `:is(${FIELDS}):not([readonly], .fjs-readonly *)`;
   const CONTROLS = `a[href], button, summary, ${FIELDS}, [tabindex='0']`;
   const PATIENCE_MILLIS = 10_000;
@@ -44,7 +44,7 @@
     if (name === 'search') target.select?.();
   }
 
-  /** Leads to the page that has it, and puts the focus there: what is pressed, a person has seen first. */
+  /** Opens the control's page and only focuses it, so that users see it before activating it. */
   function seek(name) {
     const link = (ELSEWHERE[name] ?? []).map((path) => document.querySelector(`.navigation a[href='${path}']`)).find(Boolean);
     if (!link || (link.hasAttribute('aria-current') && link.href === location.href)) return false;
@@ -67,7 +67,7 @@
     setTimeout(() => (said.textContent = ''), PATIENCE_MILLIS);
   }
 
-  /** By the letter where there is one; Option on a Mac and Shift with a digit make other signs, so by the place then. */
+  /** Matches by letter, or else by physical key, because Mac Option and Shift+digit produce other characters. */
   function chord(event) {
     const key = /^[a-z]$/i.test(event.key) ? event.key.toUpperCase() : event.code.replace(/^(Key|Digit)/, '');
     return [event.ctrlKey && 'Ctrl', event.altKey && 'Alt', event.shiftKey && 'Shift', key].filter(Boolean).join('+');
@@ -81,7 +81,7 @@
   }
 
   document.addEventListener('keydown', (event) => {
-    // AltGr is Ctrl+Alt to Windows, and writes letters there; filling in a password sends events without a key.
+    // Windows reports AltGr, which types letters, as Ctrl+Alt. Password autofill sends events without a key.
     if (!help() || !event.code || event.isComposing || event.metaKey || event.repeat) return;
     if (event.getModifierState('AltGraph') && navigator.userAgent.includes('Windows')) return;
     if (document.querySelector('dialog:modal')) return;
@@ -97,7 +97,7 @@
     event.preventDefault();
   });
 
-  // A dialog gives the focus back by itself, however it is closed.
+  // A dialog restores the focus itself, however it is closed.
   document.addEventListener('click', ({ target }) => {
     if (target.closest('.keys-button')) help().showModal();
     if (target.closest('#key-help-close')) help().close();

@@ -1,14 +1,14 @@
-// What DraftLine and DocumentUpload need of the browser.
+// The client side of TaskDraftControl and DocumentUploadField.
 (() => {
   if (customElements.get('chancery-draft')) return;
 
-  // Each save is a record of the ledger: once typing has paused, and not often.
+  // Each save writes a ledger record, so saves are debounced and throttled.
   const LOOK_MILLIS = 500;
   const PAUSE_MILLIS = 2_000;
   const BETWEEN_MILLIS = 15_000;
   const UNPAUSED_MILLIS = 60_000;
   const PATIENCE_MILLIS = 20_000;
-  // More than the engine takes is not even sent: it may be as long as a book.
+  // Input beyond the engine's limit is not sent, because it could be huge.
   const LONGEST = 200_000;
 
   function say(element, state, text) {
@@ -17,7 +17,7 @@
     if (line.textContent !== text) line.textContent = text;
   }
 
-  /** Hands what a form's TypedInput holds to the server; the tab keeps only what the server has not got. */
+  /** Sends a form's unsent input to the server. The tab keeps only what the server lacks. */
   class ChanceryDraft extends HTMLElement {
     sentAt = -Infinity;
     unanswered = [];
@@ -27,7 +27,7 @@
       this.listening = new AbortController();
       const { signal } = this.listening;
       this.addEventListener('click', (event) => event.target.closest('button') && this.save(), { signal });
-      // Whoever goes elsewhere may not come back; whoever goes to the form's own button needs no draft.
+      // Saves when the focus leaves, unless it moves to the form's own button.
       const left = (event) => {
         const panel = this.parentElement;
         if (panel.contains(event.target) && !panel.contains(event.relatedTarget) && this.isUnsent()) this.save();
@@ -56,13 +56,13 @@
       return JSON.stringify({ ...this.typed.given, ...this.typed.values });
     }
 
-    /** What form-js fills in by itself is nobody's change; what the tab has brought back is. */
+    /** Defaults set by form-js are not changes, but input restored from the tab is. */
     settle() {
       this.touched ||= Boolean(this.parentElement.querySelector('chancery-form > .hint'));
       if (this.typed && !this.touched && !this.typed.isEmpty) this.known(this.entered);
     }
 
-    /** @param {string} values JSON of what the tab need not keep */
+    /** @param {string} values JSON of the values that the tab no longer needs to keep */
     known(values) {
       const now = JSON.parse(this.entered);
       this.typed.given = JSON.parse(values);
@@ -107,7 +107,7 @@
       this.dispatchEvent(new CustomEvent('draft-save', { detail: this.entered }));
     }
 
-    /** The server's answer to the oldest save that had none. */
+    /** Handles the server's response to the oldest pending save. */
     answered(kept, text) {
       const sent = this.unanswered.shift();
       if (kept && this.typed) {
@@ -118,7 +118,7 @@
     }
   }
 
-  /** Sends the chosen file as it is. What became of it, the server tells on the page. */
+  /** Uploads the selected file unchanged. The server shows the result on the page. */
   class ChanceryUpload extends HTMLElement {
     constructor() {
       super();
@@ -143,7 +143,7 @@
           'X-Filename': encodeURIComponent(file.name),
           'X-About': encodeURIComponent(about.join('\n')),
         },
-        body: file.slice(0, Number(this.dataset.largest) + 1), // enough to be refused
+        body: file.slice(0, Number(this.dataset.largest) + 1), // enough for the server to reject it
       }).catch(() => undefined);
       if (answer?.status === 204) {
         input.value = '';

@@ -1,4 +1,4 @@
-// The browser's part of passkeys: options and answers travel as JSON, their bytes in base64url (Web Authentication §5.1).
+// The client side of passkeys. Options and responses are JSON, with bytes in base64url (Web Authentication §5.1).
 const bytes = (text) => Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (c) => c.charCodeAt(0));
 
 const text = (buffer) =>
@@ -16,7 +16,7 @@ const answer = (credential, members) =>
     response: Object.fromEntries(members.map((member) => [member, text(credential.response[member])])),
   });
 
-/** Has the device make a passkey. */
+/** Asks the authenticator to create a passkey. */
 export async function create(json) {
   const options = JSON.parse(json);
   const credential = await navigator.credentials.create({
@@ -30,7 +30,7 @@ export async function create(json) {
   return answer(credential, ['clientDataJSON', 'attestationObject']);
 }
 
-/** Has the device show one, and leaves the page with it. */
+/** Asks the authenticator for an assertion and submits it, which leaves the page. */
 export async function signIn(json) {
   const options = JSON.parse(json);
   const credential = await navigator.credentials.get({

@@ -1,10 +1,10 @@
 import { colours, onLook, scale } from './colours.js';
 
-/** A line over time or bars side by side, and its half of `Chart`. The same numbers stand beside it in words. */
+/** The client side of `CityChart`: a time series or bar chart. The page also gives the numbers as text. */
 class CityChart extends HTMLElement {
   #told = {};
 
-  /** @param news what differs from the last time: language, zone, unit, categories, series, threshold */
+  /** @param news the changed properties: language, zone, unit, categories, series, threshold */
   async tell(news) {
     if (this.life && Object.keys(news).length === 0) return;
     Object.assign(this.#told, news);
@@ -45,13 +45,13 @@ class CityChart extends HTMLElement {
     const along = { axisTick: { show: false }, axisLine: { lineStyle: { color: c.line } } };
     const tones = [c.blue, c['grade-none'], c.amber];
     const legend = series.length > 1 && series.length <= tones.length;
-    // names of devices are long: each has a line
+    // device names are long, so one per line
     const above = legend ? (categories.length > 0 ? 1 : series.length) * 18 * k + 6 * k : 0;
     const common = {
       animation: false,
       legend: { show: legend, orient: categories.length > 0 ? 'horizontal' : 'vertical', itemGap: (categories.length > 0 ? 12 : 5) * k, top: 0, left: 0, padding: 0, textStyle: type, itemWidth: 14 * k, itemHeight: 8 * k, selectedMode: false },
       grid: { left: 2, right: 14 * k, top: above + 10 * k, bottom: 2, outerBoundsMode: 'same' },
-      // drawn, not written as HTML: names come from whoever described an entity
+      // not rendered as HTML, because entity names are untrusted
       tooltip: { trigger: 'axis', renderMode: 'richText', confine: true, backgroundColor: c.paper, borderColor: c.line, textStyle: { ...type, color: c.ink }, valueFormatter: (value) => `${number(value)} ${unit}` },
     };
     if (categories.length > 0) {

@@ -1,4 +1,4 @@
-// Canvases cannot read a style sheet, so they ask here what its tokens come to in the present light.
+// Resolves CSS tokens in the current theme for canvases, which cannot use style sheets.
 
 /** @returns the colour of each token, by its name without the dashes */
 export function colours(element, names) {
@@ -11,10 +11,10 @@ export function colours(element, names) {
   return Object.fromEntries(found);
 }
 
-/** The size of type against the usual one: it is larger in elder mode, and on a wall. */
+/** The font scale, which is greater in large-text mode and on a video wall. */
 export const scale = () => parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
 
-/** Calls back when the person or their system changes light or type, until the signal ends it. */
+/** Calls back when the theme or font size changes, until the signal aborts. */
 export function onLook(changed, signal) {
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', changed, { signal });
   const chosen = new MutationObserver(changed);

@@ -1,4 +1,4 @@
-/** What `CityFeed` serves: the shapes of a layer once, and then how its grades differ from those that are here. */
+/** The client of `CityFeedController`: loads a layer's shapes once, then only changed grades. */
 export class Feed {
   #shapes = new Map();
   #last = {};
@@ -15,7 +15,7 @@ export class Feed {
     for (const [index, grade] of Object.entries(told.changed ?? {})) grades[index] = grade;
     this.#last = { layer, tag: told.tag, grades };
     const [base, shapes] = await Promise.all([this.#of('base', told.base, at), this.#of(layer, told.edition, at)]);
-    // the city changed between two answers: the next reading has both of one moment
+    // the city changed between the responses; the next load is consistent
     return shapes.edition === told.edition ? { base, shapes, grades, moving: told.moving } : undefined;
   }
 
@@ -27,7 +27,7 @@ export class Feed {
   async #get(path, query) {
     const given = new URLSearchParams(Object.entries({ ...query, language: this.language }).filter(([, value]) => value));
     const answer = await fetch(new URL(`city-feed/${path}?${given}`, document.baseURI), {
-      // no page: whoever signs in again is not to be led here
+      // not a page, so sign-in must not redirect here
       headers: { Accept: 'application/json', 'X-Requested-With': 'XMLHttpRequest' },
       redirect: 'error',
       signal: AbortSignal.any([this.signal, AbortSignal.timeout(60_000)]),

@@ -17,14 +17,14 @@ function hasGraphicsCard() {
   return Boolean(name) && !/SwiftShader|llvmpipe/.test(name);
 }
 
-/** The map: what it is given it draws, and what is pointed at it tells. It reaches beneath the cards around its stage. */
+/** Renders the map and reports what the user points at. The canvas extends beneath the surrounding cards. */
 export class CityMap {
   #pins = new Map();
   #shown = { grades: [] };
   #sheet;
   #rough = false;
 
-  /** @throws where the browser has no WebGL */
+  /** @throws if the browser has no WebGL */
   constructor(library, stage, canvas, { label, flat, chosen, pointed }) {
     Object.assign(this, { library, stage, canvas, flat });
     const source = { type: 'geojson', data: NOTHING, maxzoom: 16, tolerance: 0.2, buffer: 48 };
@@ -39,8 +39,8 @@ export class CityMap {
         layers: layers(stage, flat),
       },
       ...(flat ? FLAT : TILTED),
-      ...(software ? { maxCanvasSize: [1920, 1920] } : {}), // else a wall takes seconds for a frame
-      fadeDuration: 0, // there are no labels to fade, but it would draw on for so long
+      ...(software ? { maxCanvasSize: [1920, 1920] } : {}), // or a video wall needs seconds per frame
+      fadeDuration: 0, // there are no labels, but fading would still render frames
       maxZoom: 20,
       attributionControl: false,
       renderWorldCopies: false,
@@ -68,9 +68,9 @@ export class CityMap {
     if (software) this.#sketchWhileMoving();
   }
 
-  /** One drag or key follows another, and a full frame between them would hold up the next. */
+  /** Drags and key presses come in bursts, and a full-quality frame between them would delay the next. */
   #sketchWhileMoving() {
-    let steps = 0; // a jump has only one
+    let steps = 0; // a jump fires only one move event
     let rest;
     this.map.on('move', () => {
       clearTimeout(rest);
@@ -84,7 +84,7 @@ export class CityMap {
     this.map.on('remove', () => clearTimeout(rest));
   }
 
-  /** A processor pays for each pixel and corner: while it moves, the map has a quarter of the one and few of the other. */
+  /** Software rendering is slow, so a moving map uses a quarter of the pixels and fewer vertices. */
   #sketch(rough) {
     const { map } = this;
     if (rough === this.#rough) return;
@@ -102,7 +102,7 @@ export class CityMap {
     return found.sort((one, other) => rank(one) - rank(other))[0];
   }
 
-  /** Takes the colours and sizes that hold now. */
+  /** Applies the current theme's colours and sizes. */
   async paint() {
     await this.ready;
     for (const { id, paint } of layers(this.stage, this.flat)) {
@@ -118,7 +118,7 @@ export class CityMap {
     else this.#frame(true);
   }
 
-  /** A graphics card that was reset has forgotten all grades, and every road would look free. */
+  /** A GPU reset loses all grades, so every road would look clear. */
   #redraw() {
     this.#shown = { base: { ...this.#shown.base }, grades: [] };
     if (this.marked) this.marked.drawn = '';
@@ -141,7 +141,7 @@ export class CityMap {
       this.paint(); // each layer has its own scale of colours
     }
     grades.forEach((grade, id) => {
-      // households are most, and look alike; each tile that a move brings in would be told of them all
+      // households are numerous and look alike; their states would be copied to every new tile
       const { properties, geometry } = shapes.features[id];
       if (properties.personal && geometry?.type === 'Point') return;
       if (grade !== (before.grades[id] ?? USUAL)) this.map.setFeatureState({ source: 'layer', id }, { grade });
@@ -149,12 +149,12 @@ export class CityMap {
     if (this.#shown.moving !== before.moving) this.map.getSource('moving').setData(moving);
   }
 
-  /** Of a feature of the layer. */
+  /** Returns the grade of a feature in the current layer. */
   grade({ id }) {
     return this.#shown.grades[id];
   }
 
-  /** @param pins each with kind, id, place, text, sign, tone and its row among those of one place */
+  /** @param pins each with kind, id, place, text, sign, tone and its row among pins at the same place */
   pin(pins) {
     const wanted = new Map(pins.map((pin) => [JSON.stringify(pin), pin]));
     for (const [key, marker] of this.#pins) {
@@ -166,7 +166,7 @@ export class CityMap {
       if (this.#pins.has(key)) continue;
       const element = document.createElement('div');
       element.className = 'city-pin';
-      element.setAttribute('aria-hidden', 'true'); // the lists and the table say the same
+      element.setAttribute('aria-hidden', 'true'); // the lists and the table have the same content
       Object.assign(element.dataset, { kind, id, tone });
       const flag = element.appendChild(document.createElement('span'));
       flag.style.setProperty('--row', row);
@@ -179,7 +179,7 @@ export class CityMap {
     }
   }
 
-  /** Marks what is chosen, and goes there unless it was pointed at. @param geometry GeoJSON, or nothing */
+  /** Highlights the selection and pans to it, unless it was clicked. @param geometry GeoJSON, or nothing */
   mark(key, geometry) {
     const drawn = JSON.stringify(geometry);
     if (drawn !== this.marked?.drawn) {
@@ -207,7 +207,7 @@ export class CityMap {
     this.#fit(this.marked?.geometry ? positions(this.marked.geometry) : this.#city(), animate);
   }
 
-  /** MapLibre fits a box as if seen from above, so this tries the camera out. Nothing is drawn meanwhile. */
+  /** MapLibre ignores pitch when fitting a box, so this tries camera positions without rendering. */
   #fit(places, animate) {
     const { map } = this;
     const free = this.stage.getBoundingClientRect();

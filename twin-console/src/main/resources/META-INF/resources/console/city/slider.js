@@ -1,13 +1,13 @@
-/** Whoever holds an arrow key passes many moments, and means the last. */
+/** Debounces a held arrow key. */
 const SETTLE_MILLIS = 300;
-/** So long the node has to answer, before the thumb goes back to what is shown. */
+/** Time to wait for the server before the thumb returns to the time shown. */
 const ANSWER_MILLIS = 10_000;
 
-/** The slider of time, and its half of `TimeBar`. Its right end is the present. */
+/** The client side of `CityTimeBar`: a slider whose right end is the present. */
 class CitySlider extends HTMLElement {
   #told = {};
 
-  /** @param news what differs from the last time: label, live, language, zone; from, until, step and at in seconds */
+  /** @param news the changed properties: label, live, language, zone; from, until, step and at in seconds */
   tell(news) {
     const told = Object.assign(this.#told, news);
     if (!this.input) this.#begin();
@@ -17,7 +17,7 @@ class CitySlider extends HTMLElement {
     this.input.value = told.at || told.until;
     const first = this.#words(told.from, false);
     if (this.first.textContent !== first) this.first.textContent = first;
-    this.#show(told.at); // which may lie between two steps
+    this.#show(told.at); // may be between two steps
   }
 
   #begin() {

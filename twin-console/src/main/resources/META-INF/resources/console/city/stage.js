@@ -2,15 +2,15 @@ import { onLook } from './colours.js';
 import { Feed } from './feed.js';
 import { CityMap } from './map.js';
 
-/** The node tells every two seconds, also that nothing is new. */
+/** The server sends an update every two seconds, even if nothing changed. */
 const SILENCE_MILLIS = 20_000;
 const STAY_MILLIS = 60_000;
 
-/** The part of the city's screen that is left to the map, and its half of `Stage`. */
+/** The client side of `CityMapComponent`: the map area of the city dashboard. */
 class CityStage extends HTMLElement {
   #told = {};
 
-  /** @param news what differs from the last time: words, layer, at, flat, wall, hidden, pins, key, geometry, survey */
+  /** @param news the changed properties: words, layer, at, flat, wall, hidden, pins, key, geometry, survey */
   tell(news) {
     Object.assign(this.#told, news);
     if (!this.isConnected) return;
@@ -53,7 +53,7 @@ class CityStage extends HTMLElement {
     onLook(() => this.city?.paint(), signal);
   }
 
-  /** A picture that has stopped must not pass for the present. */
+  /** A stale view must not look live. */
   #watch() {
     const since = Math.min(this.heard, this.failing ?? Infinity);
     const { language, zone, lost } = this.#told.words;
@@ -62,14 +62,14 @@ class CityStage extends HTMLElement {
     if (this.lost.textContent !== text) this.lost.textContent = text;
   }
 
-  /** Nobody touches a wall, so it keeps its log-in by itself. */
+  /** A video wall has no user input, so it keeps its own session alive. */
   #stay() {
     if (!this.#told.wall || Date.now() - this.stayed < STAY_MILLIS) return;
     this.stayed = Date.now();
     this.#say('city-stay');
   }
 
-  /** One reading at a time; of what is told meanwhile the last counts. Alerts wait for none. */
+  /** Runs one load at a time, then applies the latest pending update. Alerts do not wait for it. */
   async #follow() {
     if (this.#told.hidden || this.dataset.state === 'unable') {
       this.failing = undefined;
@@ -79,7 +79,7 @@ class CityStage extends HTMLElement {
     try {
       if (this.drawn) this.#mark();
     } catch {
-      this.failing ??= Date.now(); // as while the graphics card is away
+      this.failing ??= Date.now(); // for example, while the WebGL context is lost
     }
     if (this.drawn && this.drawn !== this.#wanted()) this.dataset.state = 'behind';
     this.behind = true;
@@ -94,7 +94,7 @@ class CityStage extends HTMLElement {
         this.failing = sheet ? undefined : (this.failing ?? Date.now());
       }
     } catch {
-      this.failing ??= Date.now(); // it is tried again with the next news, and said if it lasts
+      this.failing ??= Date.now(); // retried at the next update, and reported if it persists
     } finally {
       this.reading = false;
     }
@@ -124,7 +124,7 @@ class CityStage extends HTMLElement {
     }
   }
 
-  /** Layer and moment. */
+  /** Layer and time. */
   #wanted() {
     return `${this.#told.layer} ${this.#told.at}`;
   }

@@ -1,10 +1,10 @@
-// How the map is drawn. A grade is told by width, size and outline as well as by colour; city-map.css draws the legend alike.
+// Map styles. Grades differ in width, size and outline as well as colour; city-map.css has the matching legend.
 import { colours, scale } from './colours.js';
 
 const TOKENS = ['map-district', 'map-border', 'map-parcel', 'map-park', 'map-road', 'map-building']
   .concat(['grade-0', 'grade-1', 'grade-2', 'grade-3', 'grade-none', 'ink', 'paper', 'blue']);
 
-/** As `Grade` numbers them; a feature without a state has the first, which most have. */
+/** In the order of `ConditionGrade`. A feature without a state has the first, most common grade. */
 export const USUAL = '0';
 const GRADE = ['coalesce', ['feature-state', 'grade'], USUAL];
 const graded = (first, second, third, fourth, doubted, silent, plain) =>
@@ -12,17 +12,17 @@ const graded = (first, second, third, fourth, doubted, silent, plain) =>
 const is = (type) => ['==', ['get', 'type'], type];
 const shaped = (shape) => ['==', ['geometry-type'], shape];
 
-/** So many pixels where a district fills a laptop's screen; they grow more slowly than the streets. */
+/** Pixels at the zoom where a district fills a laptop screen; they scale more slowly than the streets. */
 const sized = (pixels) => {
   const shift = Math.log2(scale());
   const times = (factor) => ['*', pixels, factor * scale()];
   return ['interpolate', ['exponential', 1.4], ['zoom'], 12 + shift, times(0.35), 15 + shift, times(1), 19 + shift, times(3.5)];
 };
 
-/** Those that answer the pointer, the topmost first. */
+/** The interactive layers, topmost first. */
 export const POINTED = ['moving', 'points', 'households', 'lines', 'areas', 'buildings', 'districts'];
 
-/** What a sketch leaves out, each with the property that does so without cutting the tiles anew. */
+/** The layers hidden while the map moves, each with a property that hides it without rebuilding tiles. */
 export const DETAILS = {
   districts: 'fill-opacity',
   buildings: 'fill-extrusion-opacity',
@@ -31,7 +31,7 @@ export const DETAILS = {
   households: 'circle-opacity',
 };
 
-/** The ground is the page's own background, which costs nothing. */
+/** Uses the page's background, which costs nothing to render. */
 export function layers(element, flat) {
   const c = colours(element, TOKENS);
   const none = c['grade-none'];
@@ -82,7 +82,7 @@ export function layers(element, flat) {
     layer('households', 'circle', 'layer', ['all', shaped('Point'), ['has', 'personal']], { 'circle-color': none, 'circle-radius': sized(1.5) }),
     layer('points', 'circle', 'layer', ['all', shaped('Point'), ['!', ['has', 'personal']]], {
       'circle-color': graded(c['grade-0'], c['grade-1'], c['grade-2'], c['grade-3'], c.paper, c.paper, none),
-      // a detector that is believed says no more than its road
+      // a trusted detector adds nothing to its road's colour
       'circle-radius': sized(['case', is('Detector'), graded(1.6, 1.6, 1.6, 1.6, 3.6, 2.4, 1.5), ['*', ['case', is('AirStation'), 1.6, 1], graded(2.4, 3.8, 5.2, 6, 3.6, 2.4, 1.5)]]),
       'circle-stroke-color': graded(c.paper, c.paper, c.paper, ['case', is('Detector'), c.paper, c.ink], c.ink, none, none),
       'circle-stroke-width': sized(['case', is('Detector'), graded(1, 1, 1, 1, 2, 1.2, 0), graded(0.5, 0.8, 1, 2, 2, 1.2, 0)]),
