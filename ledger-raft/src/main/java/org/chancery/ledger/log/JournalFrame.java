@@ -35,10 +35,7 @@ sealed interface JournalFrame {
             implements JournalFrame {
         static final byte KIND = 0;
 
-        /** Version 3 allows more than 255 leaves per journal; a version 2 reader would lose some of them. */
         private static final int VERSION = 3;
-
-        private static final int MIN_VERSION = 2;
         private static final long MAGIC = 0x6368616e6365L;
 
         @Override
@@ -59,10 +56,10 @@ sealed interface JournalFrame {
         }
 
         private static void requireSupportedVersion(long version) {
-            if (version < MIN_VERSION || version > VERSION) {
+            if (version != VERSION) {
                 throw new LedgerException.Unavailable(
                         "The ledger was written by another version of Chancery: its journal has format " + version
-                                + ", this version reads " + MIN_VERSION + " and " + VERSION
+                                + ", this version reads " + VERSION
                                 + ". Nothing is damaged and nothing was changed; use the version that wrote it.",
                         null);
             }

@@ -1,10 +1,8 @@
 package org.chancery.ledger.log;
 
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -15,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * @param header its first frame
  * @param length bytes up to the end of its last valid frame
  * @param durable bytes known to be durable according to the sync marker
- * @param clean whether the header is in the current format and nothing follows the last valid frame
+ * @param clean whether nothing follows the last valid frame
  */
 record JournalScanResult(JournalFrame.Header header, long length, long durable, boolean clean) {
 
@@ -43,24 +41,16 @@ record JournalScanResult(JournalFrame.Header header, long length, long durable, 
         if (!(first.get() instanceof JournalFrame.Header header)) {
             throw StoreErrors.damaged(directory, file, 0, "its first frame is corrupt");
         }
-        byte[] headerBytes = header.encode();
         Optional<JournalSyncMarker> mark = JournalSyncMarker.read(directory, directory.resolve("synced"));
         if (mark.isPresent() && mark.get().base() > header.base()) {
             throw StoreErrors.damaged(directory, file, 0, "it was replaced by an older journal");
         }
         long durable = mark.filter(known -> known.base() == header.base())
                 .map(JournalSyncMarker::length)
-                .orElse((long) headerBytes.length); // the header is always durable
+                .orElse((long) header.encode().length); // the header is always durable
         if (durable > length) {
             throw StoreErrors.damaged(directory, file, length, "a corrupt frame in a part that was synced");
         }
-        boolean clean = Files.size(file) == length && Arrays.equals(headerBytes, readPrefix(file, headerBytes.length));
-        return new JournalScanResult(header, length, durable, clean);
-    }
-
-    private static byte[] readPrefix(Path file, int bytes) throws IOException {
-        try (FileInputStream in = new FileInputStream(file.toFile())) {
-            return in.readNBytes(bytes);
-        }
+        return new JournalScanResult(header, length, durable, Files.size(file) == length);
     }
 }

@@ -21,9 +21,6 @@ final class DefaultSideLedgerService implements SideLedgerService {
     /** Topic for checking whether a member can create a side ledger now. */
     private static final String TOPIC = "side-ledgers";
 
-    /** Separate topic for shards, which an older version would treat as plain side ledgers. */
-    private static final String SHARD_TOPIC = "shards";
-
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     /** Longer, because every member must respond, even a busy one. */
@@ -36,9 +33,7 @@ final class DefaultSideLedgerService implements SideLedgerService {
     DefaultSideLedgerService(VoterSlot slot, LocalVoterGroup group) {
         this.slot = slot;
         this.group = group;
-        for (String topic : List.of(TOPIC, SHARD_TOPIC)) {
-            slot.rpc().registerHandler(topic, request -> new byte[] {(byte) (canCreate() ? 1 : 0)});
-        }
+        slot.rpc().registerHandler(TOPIC, request -> new byte[] {(byte) (canCreate() ? 1 : 0)});
     }
 
     private boolean canCreate() {
@@ -84,7 +79,7 @@ final class DefaultSideLedgerService implements SideLedgerService {
     public Map<String, Object> addLedgerFields(String name) {
         List<String> voters = initialVoters(name);
         long ready = voters.stream()
-                .filter(voter -> canCreate(voter, TOPIC, PROBE_TIMEOUT))
+                .filter(voter -> canCreate(voter, PROBE_TIMEOUT))
                 .count();
         if (ready <= voters.size() / 2) {
             throw new LedgerException.NoQuorum(ready + " of " + voters.size() + " nodes can create another ledger now");
@@ -96,11 +91,11 @@ final class DefaultSideLedgerService implements SideLedgerService {
     public Map<String, Object> addShardFields(String name) {
         List<String> voters = initialVoters(name);
         List<String> unavailable = voters.stream()
-                .filter(voter -> !canCreate(voter, SHARD_TOPIC, SHARD_PROBE_TIMEOUT))
+                .filter(voter -> !canCreate(voter, SHARD_PROBE_TIMEOUT))
                 .toList();
         if (!unavailable.isEmpty()) {
             throw new LedgerException.NoQuorum(
-                    "adding a shard requires all nodes, and these are unreachable or run an older" + " version: "
+                    "adding a shard requires all nodes, and these are unreachable or not ready: "
                             + String.join(", ", unavailable));
         }
         return Map.of("name", name, "voters", voters, SHARD, true);
@@ -114,12 +109,12 @@ final class DefaultSideLedgerService implements SideLedgerService {
         return members.peers().stream().map(peer -> peer.getId().toString()).toList();
     }
 
-    /** Returns false for an older version, which has no handler for the topic. */
-    private boolean canCreate(String voter, String topic, Duration timeout) {
+    /** Returns false if the voter does not respond in time. */
+    private boolean canCreate(String voter, Duration timeout) {
         try {
             return voter.equals(slot.id())
                     ? canCreate()
-                    : slot.rpc().request(voter, topic, new byte[0], timeout)[0] == 1;
+                    : slot.rpc().request(voter, TOPIC, new byte[0], timeout)[0] == 1;
         } catch (LedgerException.Unavailable unreachable) {
             return false;
         }

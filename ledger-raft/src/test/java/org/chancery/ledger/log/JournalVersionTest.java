@@ -12,13 +12,12 @@ import java.util.Arrays;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.TreeHead;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests opening stores written by older and newer releases. */
+/** Tests that a journal is written in the current format and that every other format is rejected. */
 class JournalVersionTest {
 
     private static final int VERSION_AT = JournalFrame.PREFIX + 8;
@@ -47,12 +46,11 @@ class JournalVersionTest {
         Files.write(journal(), bytes);
     }
 
-    private TreeHead fill(int leaves) {
+    private void fill(int leaves) {
         try (LogStore store = LogStore.open(directory)) {
             for (int i = 0; i < leaves; i++) {
                 append(store, i);
             }
-            return store.head();
         }
     }
 
@@ -60,34 +58,10 @@ class JournalVersionTest {
         store.append(new UUID(7, i), 1, i, ("{\"n\":" + i + "}").getBytes(StandardCharsets.US_ASCII), new byte[9]);
     }
 
-    /** Older releases must then reject the journal, since they would lose everything after the 256th leaf. */
-    @Test
-    void oldJournalIsRewrittenBeforeAppending() throws IOException {
-        TreeHead head = fill(200);
-        assertThat(version()).isEqualTo(CURRENT_VERSION);
-        setVersion(2);
-        byte[] rest = Files.readAllBytes(journal());
-        try (LogStore store = LogStore.open(directory)) {
-            assertThat(version()).isEqualTo(CURRENT_VERSION);
-            assertThat(Arrays.copyOfRange(Files.readAllBytes(journal()), VERSION_AT + 1, rest.length))
-                    .isEqualTo(Arrays.copyOfRange(rest, VERSION_AT + 1, rest.length));
-            assertThat(store.head()).isEqualTo(head);
-            for (int i = 200; i < 600; i++) {
-                append(store, i);
-            }
-            head = store.head();
-        }
-        try (LogStore store = LogStore.open(directory)) {
-            assertThat(store.head()).isEqualTo(head);
-            store.verifyAll();
-        }
-    }
-
     /** The journal predates the first finalised tile and was truncated by a crash. */
     @Test
-    void oldJournalWithATornEndIsTruncatedAndRewritten() throws IOException {
+    void journalWithATornEndIsTruncatedAndRewritten() throws IOException {
         fill(200);
-        setVersion(2);
         Files.delete(directory.resolve("synced"));
         byte[] all = Files.readAllBytes(journal());
         Files.write(journal(), Arrays.copyOf(all, all.length - 3));
@@ -100,7 +74,7 @@ class JournalVersionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, CURRENT_VERSION + 1})
+    @ValueSource(ints = {1, CURRENT_VERSION - 1, CURRENT_VERSION + 1})
     void unknownVersionIsNeitherReportedAsDamagedNorChanged(int version) throws IOException {
         fill(3);
         setVersion(version);
@@ -108,7 +82,7 @@ class JournalVersionTest {
         assertThatThrownBy(() -> LogStore.open(directory))
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining("another version")
-                .hasMessageContaining("format " + version + ", this version reads 2 and 3")
+                .hasMessageContaining("format " + version + ", this version reads 3")
                 .hasMessageContaining("Nothing is damaged");
         assertThat(Files.readAllBytes(journal())).isEqualTo(before);
     }
