@@ -17,6 +17,7 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
+import org.chancery.ledger.verify.ConformanceStatementFactory;
 
 /** Witnesses whose signatures and statements are set by the test. */
 final class FakeWitnesses implements WitnessService {
@@ -38,7 +39,7 @@ final class FakeWitnesses implements WitnessService {
         Optional<Instant> at = size == 0 ? Optional.empty() : Optional.of(AT);
         status.add(new WitnessStatus(name, name + "+key", head, at, 0, Optional.of(ERROR), silence));
         if (size > 0) {
-            statements.add(new ConformanceStatement(
+            statements.add(ConformanceStatementFactory.create(
                     name + "/lawfulness",
                     name + "/lawfulness+key",
                     head,

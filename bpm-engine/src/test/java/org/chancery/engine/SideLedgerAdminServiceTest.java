@@ -20,6 +20,7 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.verify.AnchorVerifier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,7 +95,7 @@ class SideLedgerAdminServiceTest {
             LicenceNodeFixture.assertMatchesLedger(engine);
         }
         List<SideLedgerAnchor> read = recordsOfType(node, SideLedgerAnchor.TYPE).stream()
-                .flatMap(record -> SideLedgerAnchor.findAll(record.getBytes(StandardCharsets.UTF_8)).stream())
+                .flatMap(record -> AnchorVerifier.findAll(record.getBytes(StandardCharsets.UTF_8)).stream())
                 .toList();
         assertThat(read).containsExactly(ONE, TWO);
         LedgerConformance checker = new LedgerConformance(hash -> Optional.empty());

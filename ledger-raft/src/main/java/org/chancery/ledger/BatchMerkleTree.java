@@ -75,7 +75,7 @@ public final class BatchMerkleTree {
             }
         }
         return new ReadingReceiptText(
-                        new SaltedReading(reading, salt), position, path.reversed(), entryReceipt.parseSideReceipt())
+                        new SaltedReading(reading, salt), position, path.reversed(), ReceiptContents.parseSideReceipt(entryReceipt))
                 .render();
     }
 

@@ -23,6 +23,9 @@ import org.chancery.ledger.verify.ProofPageData;
  */
 public record CaseProofPage(List<Receipt> receipts, Optional<Receipt> deployment, Map<String, String> files) {
 
+    /** The content of {@code log.keys} before any key change. */
+    public static final String EMPTY_HISTORY = KeyHistory.NONE.text();
+
     public CaseProofPage {
         receipts = List.copyOf(receipts);
         files = Map.copyOf(files);
@@ -36,7 +39,7 @@ public record CaseProofPage(List<Receipt> receipts, Optional<Receipt> deployment
      * @param zone time zone for displayed times
      */
     public String html(String url, String key, ZoneId zone) {
-        return html(url, key, LogKeyAdmin.EMPTY_HISTORY, zone);
+        return html(url, key, EMPTY_HISTORY, zone);
     }
 
     /**
@@ -69,7 +72,7 @@ public record CaseProofPage(List<Receipt> receipts, Optional<Receipt> deployment
     }
 
     private static String resource(String name) {
-        try (InputStream in = CaseProofPage.class.getResourceAsStream("page/" + name)) {
+        try (InputStream in = CaseProofPage.class.getResourceAsStream("/org/chancery/ledger/page/" + name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.chancery.ledger.raft.BackupRestorer;
 import org.chancery.ledger.raft.BackupWriter;
+import org.chancery.ledger.raft.VoterDirectory;
 
 /**
  * Backs up and restores a node's ledger, keys and configuration files. A backup is an owner-only directory; later
@@ -17,7 +18,7 @@ import org.chancery.ledger.raft.BackupWriter;
 public final class LedgerBackup {
 
     /** Name of the file that holds a restored node's previous settings. */
-    public static final String SETTINGS = "settings.env";
+    public static final String SETTINGS = VoterDirectory.RESTORED_SETTINGS;
 
     private LedgerBackup() {}
 

@@ -10,7 +10,6 @@ import org.chancery.ledger.raft.KeyChangeAuthorization;
 import org.chancery.ledger.raft.KeyHistoryRebuilder;
 import org.chancery.ledger.raft.LogKeyRotation;
 import org.chancery.ledger.raft.SigningAlgorithmChange;
-import org.chancery.ledger.verify.KeyHistory;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
@@ -19,9 +18,6 @@ import org.chancery.ledger.verify.VerifierKey;
  * completes it.
  */
 public final class LogKeyAdmin {
-
-    /** The content of {@code log.keys} before any key change. */
-    public static final String EMPTY_HISTORY = KeyHistory.NONE.text();
 
     private LogKeyAdmin() {}
 

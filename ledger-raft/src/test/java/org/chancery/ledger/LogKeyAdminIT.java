@@ -134,7 +134,7 @@ class LogKeyAdminIT {
         assertThat(LogKeyAdmin.history(data)).hasValue(Files.readString(historyFile));
         Files.delete(historyFile);
         assertThat(LogKeyAdmin.history(data)).as("gone, and not unchanged").isEmpty();
-        assertThat(LogKeyAdmin.history(initial)).hasValue(LogKeyAdmin.EMPTY_HISTORY);
+        assertThat(LogKeyAdmin.history(initial)).hasValue(KeyHistory.NONE.text());
         Files.write(historyFile, history);
         try (LedgerNode node = LedgerNode.start(config)) {
             assertThat(node.verifierKey()).isEqualTo(change.key());

@@ -33,7 +33,7 @@ import org.chancery.engine.HouseholdService;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.SideLedgerAnchor;
+import org.chancery.ledger.verify.AnchorVerifier;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestSeed;
@@ -189,7 +189,7 @@ class AnchoredReadingsIT {
 
     private void checkOneAnchorProvesSampledReadings() throws IOException {
         List<Leaf> anchors = records(before).stream()
-                .filter(leaf -> !SideLedgerAnchor.findAll(leaf.publicPart()).isEmpty())
+                .filter(leaf -> !AnchorVerifier.findAll(leaf.publicPart()).isEmpty())
                 .toList();
         assertThat(anchors).hasSize(1);
         for (int index : new Random(SEED).ints(0, DEVICES).distinct().limit(100).toArray()) {

@@ -22,6 +22,7 @@ import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.ReceiptContents;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** Creates receipts for a case's records, disclosing the values that the recipient may see. */
@@ -136,6 +137,6 @@ final class CaseReceiptFactory {
                         .map(value -> isSingleCase(part) ? filter.apply(value, part) : value.withheld())
                         .toList())
                 .orElse(List.of());
-        return values.isEmpty() ? receipt : receipt.withValues(values);
+        return values.isEmpty() ? receipt : ReceiptContents.withValues(receipt, values);
     }
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.chancery.ledger.SideLedgerAnchor;
+import org.chancery.ledger.verify.AnchorVerifier;
 
 /**
  * Checks the side ledger anchors in the main ledger (ADR 0027): each must prove consistency with the previous one. Side
@@ -23,9 +24,9 @@ final class AnchorChecker {
     }
 
     Optional<CheckerFinding> apply(RecordStep step) {
-        Optional<SideLedgerAnchor> anchor = SideLedgerAnchor.parse(step.members());
+        Optional<SideLedgerAnchor> anchor = AnchorVerifier.parse(step.members());
         boolean follows = anchor.filter(
-                        current -> current.isConsistentWith(Optional.ofNullable(latest.get(current.log()))))
+                        current -> AnchorVerifier.isConsistent(current, Optional.ofNullable(latest.get(current.log()))))
                 .isPresent();
         anchor.ifPresent(
                 current -> latest.put(current.log(), new SideLedgerAnchor(current.log(), current.head(), List.of())));
@@ -49,7 +50,7 @@ final class AnchorChecker {
 
     void read(CheckerStateReader in) {
         for (String checkpoint : in.readStrings()) {
-            SideLedgerAnchor anchor = SideLedgerAnchor.parse(Map.of("checkpoint", checkpoint, "proof", List.of()))
+            SideLedgerAnchor anchor = AnchorVerifier.parse(Map.of("checkpoint", checkpoint, "proof", List.of()))
                     .orElseThrow();
             latest.put(anchor.log(), anchor);
         }

@@ -33,6 +33,7 @@ import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.ReceiptContents;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** Manages households. Each call is authorised, and commits its changes and its record in one transaction. */
@@ -214,8 +215,7 @@ public final class DefaultHouseholdService implements HouseholdService {
                 .map(committed -> ledger.leaf(committed.index()))
                 .orElseThrow(() -> new NotFound("certificate", erasureId));
         byte[] noCaseSalt = {}; // a record without a case stores its own salt seed
-        return ledger.receipt(leaf.index())
-                .withValues(CommittedValueResolver.resolveAll(
+        return ReceiptContents.withValues(ledger.receipt(leaf.index()), CommittedValueResolver.resolveAll(
                         leaf, privatePartReader.apply(leaf).orElseThrow(), noCaseSalt));
     }
 

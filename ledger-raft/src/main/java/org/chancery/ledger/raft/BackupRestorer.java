@@ -335,7 +335,7 @@ public final class BackupRestorer {
     /** Stores the last term, so that the next leader uses a later one and no term repeats in the log. */
     private static void initRaftTerm(long term, RaftGroupId group, List<VoterDirectory> voters) {
         for (VoterDirectory voter : voters) {
-            Path current = VoterLauncher.logDirectory(voter, group);
+            Path current = new RaftGroupStorage(voter, group).logDirectory();
             VoterDirectory.createOwnerOnly(current.getParent(), current);
             VoterDirectory.writeDurably(
                     RaftLogFiles.voteFile(current),

@@ -157,7 +157,7 @@ public final class ClusterJoinClient {
 
     private JoinResponses requestFiles(PeerConnections connections, RaftMembership membership) throws IOException {
         ByteString request =
-                PeerRpc.encodeRequest(JoinRequestHandler.TOPIC, node.id().getBytes(StandardCharsets.UTF_8));
+                RpcRequestCodec.encode(JoinRequestHandler.TOPIC, node.id().getBytes(StandardCharsets.UTF_8));
         Map<String, Map<String, byte[]>> filesByMember = new TreeMap<>();
         for (var peer : membership.others(node.id())) {
             try {
@@ -166,7 +166,7 @@ public final class ClusterJoinClient {
                         .toByteArray();
                 filesByMember.put(
                         peer.getId().toString(),
-                        JoinRequestHandler.decode(
+                        NodeFilesCodec.decode(
                                 node.id(), key.unwrap(ciphertext, JoinRequestHandler.info(node.id()))));
             } catch (IOException | LedgerException.Unreadable failure) {
                 continue; // unreachable, has not applied the change yet, or sent an invalid response

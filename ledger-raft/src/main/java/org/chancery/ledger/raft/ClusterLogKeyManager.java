@@ -291,12 +291,12 @@ final class ClusterLogKeyManager {
                 PASSWORD, VoterDirectory.read(passwordOf(key)).orElseThrow(),
                 RECORD, record);
         return MemberKey.wrap(
-                MemberKey.publicKey(target.certificate()), info(member), JoinRequestHandler.encode(files));
+                MemberKey.publicKey(target.certificate()), info(member), NodeFilesCodec.encode(files));
     }
 
     private Map<String, byte[]> decrypt(byte[] ciphertext) throws IOException {
         Map<String, byte[]> files =
-                JoinRequestHandler.decode(slot.id(), keys.memberKey(slot.id()).unwrap(ciphertext, info(slot.id())));
+                NodeFilesCodec.decode(slot.id(), keys.memberKey(slot.id()).unwrap(ciphertext, info(slot.id())));
         if (!files.keySet().containsAll(List.of(KEY, PASSWORD, RECORD))) {
             throw new IOException("no key was sent");
         }

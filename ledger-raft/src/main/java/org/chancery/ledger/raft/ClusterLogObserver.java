@@ -5,7 +5,7 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.chancery.ledger.log.LogStore;
 
 /** Applies membership and log key changes from the log on a cluster node. */
-record ClusterLogObserver(DefaultClusterMembership nodes, ClusterLogKeyManager keys) implements LogObserver {
+record ClusterLogObserver(DefaultClusterMembership nodes, ClusterLogKeyManager keys) implements MembershipObserver {
 
     @Override
     public void onOpen(LogStore store) {
@@ -21,5 +21,10 @@ record ClusterLogObserver(DefaultClusterMembership nodes, ClusterLogKeyManager k
     @Override
     public void onConfiguration(RaftConfigurationProto voters) {
         nodes.onConfiguration(voters);
+    }
+
+    @Override
+    public boolean isStandby(String member) {
+        return nodes.isStandby(member);
     }
 }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.verify.AnchorVerifier;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.SiblingLogs;
 import org.chancery.ledger.verify.TransitionParser;
@@ -119,7 +120,7 @@ final class ConsistentBackupCut {
             }
         }
         if (ledger.equals(MAIN)) {
-            for (SideLedgerAnchor anchor : SideLedgerAnchor.findAll(record)) {
+            for (SideLedgerAnchor anchor : AnchorVerifier.findAll(record)) {
                 include(SiblingLogs.name(anchor.log()), anchor.head().size());
             }
             for (Map<String, Object> added : TransitionParser.findByType(SideLedgerService.ADDED, record)) {

@@ -1,9 +1,5 @@
 package org.chancery.ledger.raft;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -13,15 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.chancery.ledger.LedgerBackup;
 import org.chancery.ledger.raft.ClusterFile.NodeEntry;
 
 /**
  * Sends an admitted node its initial files: the log and group keys, the node list and the top-level files of the data
  * directory, which are the same on all nodes except for {@code node.*}. The response is encrypted for the certificate
  * in the membership change, so only that node can read it.
- *
- * <p>Plaintext format: number of files (2), then for each its path in the data directory (UTF), length (4) and bytes.
  */
 record JoinRequestHandler(Path data, ClusterNodeRegistry nodes, VoterDirectory voterDirectory, GroupKeyManager keys) {
 
@@ -32,9 +25,6 @@ record JoinRequestHandler(Path data, ClusterNodeRegistry nodes, VoterDirectory v
     private static final long MAX_FILE_BYTES = 2 << 20;
 
     static final String ACCOUNTS = "accounts.json";
-
-    /** Directory of the office's holiday calendars, used to compute deadlines. */
-    private static final String CALENDARS = "calendars/";
 
     byte[] handle(byte[] request) {
         String id = new String(request, StandardCharsets.UTF_8);
@@ -52,20 +42,20 @@ record JoinRequestHandler(Path data, ClusterNodeRegistry nodes, VoterDirectory v
         Map<String, byte[]> files = new TreeMap<>();
         String directory = node.id() + "/keys/";
         sharedFiles(data).forEach(file -> files.put(file.getFileName().toString(), read(file)));
-        listFiles(data.resolve(CALENDARS))
+        listFiles(data.resolve(NodeFilesCodec.CALENDARS))
                 .filter(file -> name(file).endsWith(".csv"))
-                .forEach(file -> files.put(CALENDARS + file.getFileName(), read(file)));
+                .forEach(file -> files.put(NodeFilesCodec.CALENDARS + file.getFileName(), read(file)));
         logKeys(voterDirectory.keys()).forEach(file -> files.put(directory + file.getFileName(), read(file)));
         files.put(
                 directory + voterDirectory.groupKeys().getFileName(), keys.groupKeysFor(node.id(), node.certificate()));
         files.put(ClusterFile.pathIn(data).getFileName().toString(), list.text().getBytes(StandardCharsets.UTF_8));
-        return encode(files);
+        return NodeFilesCodec.encode(files);
     }
 
     /** Returns whether a file determines whom a node trusts or which deadlines it promises. */
     static boolean isCritical(String file) {
         return file.equals(ACCOUNTS)
-                || file.startsWith(CALENDARS)
+                || file.startsWith(NodeFilesCodec.CALENDARS)
                 || file.equals("cluster")
                 || file.equals("officers.vkey")
                 || file.equals(JoinLogKeyInstaller.PUBLIC_KEYS_FILE)
@@ -75,7 +65,7 @@ record JoinRequestHandler(Path data, ClusterNodeRegistry nodes, VoterDirectory v
     private static List<Path> sharedFiles(Path data) {
         return listFiles(data)
                 .filter(file -> !name(file).startsWith("node.") && !name(file).startsWith("group."))
-                .filter(file -> !name(file).equals(LedgerBackup.SETTINGS))
+                .filter(file -> !name(file).equals(VoterDirectory.RESTORED_SETTINGS))
                 .toList();
     }
 
@@ -110,37 +100,5 @@ record JoinRequestHandler(Path data, ClusterNodeRegistry nodes, VoterDirectory v
             return new byte[0];
         }
         return VoterDirectory.read(file).orElseThrow();
-    }
-
-    static byte[] encode(Map<String, byte[]> files) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeShort(files.size());
-            for (Map.Entry<String, byte[]> file : files.entrySet()) {
-                out.writeUTF(file.getKey());
-                out.writeInt(file.getValue().length);
-                out.write(file.getValue());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
-    }
-
-    /** Decodes the files by path. Accepts only top-level files, {@code calendars} and the node's {@code keys}. */
-    static Map<String, byte[]> decode(String id, byte[] plaintext) throws IOException {
-        Map<String, byte[]> files = new TreeMap<>();
-        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(plaintext))) {
-            int count = in.readUnsignedShort();
-            for (int i = 0; i < count; i++) {
-                String path = in.readUTF();
-                if (!path.matches(
-                        "(" + id + "/keys/)?[\\w.-]*\\w[\\w.-]*|" + CALENDARS + "[^/\\\\\\p{Cntrl}]+\\.csv")) {
-                    throw new IOException("a member sent an unexpected file: " + path);
-                }
-                files.put(path, in.readNBytes(in.readInt()));
-            }
-        }
-        return files;
     }
 }

@@ -188,7 +188,7 @@ final class LedgerStateMachine extends DurableStateMachine {
 
     @Override
     public CompletableFuture<Message> query(Message request) {
-        return PeerRpc.isRpcRequest(request.getContent())
+        return RpcRequestCodec.isRpcRequest(request.getContent())
                 ? rpcHandler.apply(request.getContent()).thenApply(Message::valueOf)
                 : CompletableFuture.completedFuture(
                         Message.valueOf(LeafTransfer.handle(request.getContent(), store, dispatcher)));

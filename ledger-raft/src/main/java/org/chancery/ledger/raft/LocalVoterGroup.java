@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
@@ -109,11 +110,11 @@ public final class LocalVoterGroup implements AutoCloseable {
      *     without a log entry
      */
     public static LocalVoterGroup start(LedgerNodeConfig config) {
-        if (!ClusterBootstrapper.isNode(
+        if (!ClusterSetup.isNode(
                 config.data())) { // in a cluster the log determines the key; see ClusterLogKeyManager
-            LogKeyRotation.requireAnnounced(config.data());
+            SigningKeyPreconditions.requireAnnounced(config.data());
         }
-        SigningAlgorithmChange.requireSettingsMatchLog(config);
+        SigningKeyPreconditions.requireSettingsMatchLog(config);
         return start(config, RaftSettings.DEFAULT, Clock.systemUTC());
     }
 

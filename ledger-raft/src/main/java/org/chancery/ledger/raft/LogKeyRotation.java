@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
+import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
@@ -61,26 +62,6 @@ public final class LogKeyRotation {
         return KeyEntryIndex.lacksOfficers(data) ? Optional.empty() : LogKeyFiles.publishedHistory(data);
     }
 
-    /**
-     * Checks that no rotation is half done, leaving an unannounced or compromised key active. Verifiers would treat its
-     * signatures as forged.
-     *
-     * @throws LedgerException.Unavailable if one is
-     */
-    static void requireAnnounced(Path data) {
-        requireNone(LogKeyFiles.unannounced(data));
-    }
-
-    private static void requireNone(Set<SignatureAlgorithm> unannounced) {
-        if (!unannounced.isEmpty()) {
-            throw new LedgerException.Unavailable(
-                    "A log key change is incomplete, and new signatures would look forged. Nothing"
-                            + " is lost: repeat the same ./chancery keys … command, then start again"
-                            + " (docs/how-to/manage-keys.md).",
-                    null);
-        }
-    }
-
     /** See {@link LogKeyAdmin#rotate}. */
     public LogKeyAdmin.ChangeResult run(
             LogKeyAdmin.KeySlot keySlot, LogKeyAdmin.Reason reason, List<LogKeyAdmin.Officer> officers) {
@@ -90,11 +71,11 @@ public final class LogKeyRotation {
         requireLog();
         Set<SignatureAlgorithm> others = new TreeSet<>(LogKeyFiles.unannounced(config.data()));
         others.remove(PreparedLogKey.algorithm(keySlot));
-        requireNone(others);
+        SigningKeyPreconditions.requireNone(others);
         if (reason instanceof LogKeyAdmin.Reason.Compromised(Instant since)) {
             requirePast(since);
         }
-        PreparedLogKey newKey = ClusterBootstrapper.isNode(config.data())
+        PreparedLogKey newKey = ClusterSetup.isNode(config.data())
                 ? createAndDistribute(keySlot, reason, authorization)
                 : createLocally(keySlot, reason);
         LogKeyFiles.PendingKey next = newKey.pending();
@@ -251,7 +232,7 @@ public final class LogKeyRotation {
         KeyChangeAuthorization authorization =
                 KeyChangeAuthorization.of(config.origin(), files.officersFile(), officers, 2);
         requireLog();
-        requireAnnounced(config.data());
+        SigningKeyPreconditions.requireAnnounced(config.data());
         requirePast(since);
         try {
             VerifierKey compromised = VerifierKey.parse(key);

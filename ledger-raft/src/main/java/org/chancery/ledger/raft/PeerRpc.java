@@ -26,12 +26,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * RPC between members, for the layers above the ledger. A request travels as a Raft read of the peer's state, so it
- * uses the group's connections and authentication. A prefix distinguishes it from a leaf request
- * ({@link LeafTransfer}).
+ * uses the group's connections and authentication.
  */
 final class PeerRpc implements ClusterMessaging {
 
-    private static final byte[] PREFIX = "question:".getBytes(StandardCharsets.US_ASCII);
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerRpc.class);
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(2);
@@ -51,7 +49,7 @@ final class PeerRpc implements ClusterMessaging {
     private final LeadershipVerifier leadership;
     private volatile boolean ready;
     private volatile int format;
-    private volatile Optional<ClusterLogObserver> observer = Optional.empty();
+    private volatile Optional<MembershipObserver> observer = Optional.empty();
     private volatile boolean diskAvailable = true;
     private final Map<String, UnaryOperator<byte[]>> handlers = new ConcurrentHashMap<>();
 
@@ -76,7 +74,7 @@ final class PeerRpc implements ClusterMessaging {
     }
 
     /** @param cluster applies the cluster's membership and key changes */
-    void setObserver(ClusterLogObserver cluster) {
+    void setObserver(MembershipObserver cluster) {
         observer = Optional.of(cluster);
     }
 
@@ -89,16 +87,6 @@ final class PeerRpc implements ClusterMessaging {
     public ClusterMembership membership() {
         return observer.orElseThrow(() -> new IllegalStateException("all voters run in this process"))
                 .nodes();
-    }
-
-    static ByteString encodeRequest(String topic, byte[] payload) {
-        return ByteString.copyFrom(PREFIX)
-                .concat(ByteString.copyFromUtf8(topic + "\n"))
-                .concat(ByteString.copyFrom(payload));
-    }
-
-    static boolean isRpcRequest(ByteString request) {
-        return request.startsWith(ByteString.copyFrom(PREFIX));
     }
 
     @Override
@@ -131,7 +119,7 @@ final class PeerRpc implements ClusterMessaging {
                     .request(
                             voter.membership().ledgerGroup(),
                             RaftPeerId.valueOf(member),
-                            encodeRequest(topic, payload),
+                            RpcRequestCodec.encode(topic, payload),
                             timeout)
                     .toByteArray();
         } catch (IOException e) {
@@ -183,11 +171,11 @@ final class PeerRpc implements ClusterMessaging {
 
     /** Returns whether a member should lead only when no other can. */
     boolean isStandby(String member) {
-        return observer.filter(cluster -> cluster.nodes().isStandby(member)).isPresent();
+        return observer.filter(cluster -> cluster.isStandby(member)).isPresent();
     }
 
     static ByteString formatRequest() {
-        return encodeRequest(FORMAT_TOPIC, new byte[0]);
+        return RpcRequestCodec.encode(FORMAT_TOPIC, new byte[0]);
     }
 
     boolean isReady() {
@@ -264,7 +252,7 @@ final class PeerRpc implements ClusterMessaging {
         EXECUTOR.execute(() -> {
             try {
                 response.complete(ByteString.copyFrom(
-                        dispatch(request.substring(PREFIX.length).toByteArray())));
+                        dispatch(RpcRequestCodec.body(request))));
             } catch (RuntimeException | Error e) {
                 response.completeExceptionally(new CompletionException(e));
             }

@@ -23,12 +23,16 @@ import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.SizeInBytes;
+import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Inspects and maintains the files in a group's Raft storage directory. */
 final class RaftLogFiles {
+
+    /** Room for the longest entry and its framing. Ratis allocates one such buffer per group and voter. */
+    public static final long MAX_ENTRY_BYTES = Ledger.MAX_PRIVATE_BYTES + Ledger.MAX_PUBLIC_BYTES + 64 * 1024L;
 
     /** {@code log_FIRST-LAST} is closed, {@code log_inprogress_FIRST} is being written. */
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-(\\d+))?");
@@ -99,7 +103,7 @@ final class RaftLogFiles {
             LogSegment.readSegmentFile(
                     segment.getPath().toFile(),
                     segment.getStartEnd(),
-                    SizeInBytes.valueOf(RaftSettings.MAX_ENTRY_BYTES),
+                    SizeInBytes.valueOf(MAX_ENTRY_BYTES),
                     CorruptionPolicy.EXCEPTION,
                     null,
                     entry -> last.set(entry.getIndex()));

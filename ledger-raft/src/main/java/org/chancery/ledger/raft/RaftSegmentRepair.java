@@ -203,7 +203,7 @@ final class RaftSegmentRepair {
             length |= (bytes[at + i] & 0x7FL) << 7 * i;
             if (bytes[at + i] >= 0) {
                 int body = at + i + 1;
-                return length > 0 && length <= RaftSettings.MAX_ENTRY_BYTES && body < bytes.length
+                return length > 0 && length <= RaftLogFiles.MAX_ENTRY_BYTES && body < bytes.length
                         ? Optional.of(new Frame(at, body, body + length + CHECKSUM_BYTES))
                         : Optional.empty();
             }

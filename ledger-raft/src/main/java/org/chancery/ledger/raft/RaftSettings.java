@@ -10,7 +10,6 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
-import org.chancery.ledger.Ledger;
 
 /**
  * The Ratis configuration. Heartbeats are sent at half the minimum election timeout.
@@ -41,9 +40,6 @@ record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts clusterElect
 
     /** Size of a log segment; an entry of this size closes the open one (see {@link SubjectKeyChange.RollSegment}). */
     static final int SEGMENT_BYTES = 512 * 1024;
-
-    /** Room for the longest entry and its framing. Ratis allocates one such buffer per group and voter. */
-    static final long MAX_ENTRY_BYTES = Ledger.MAX_PRIVATE_BYTES + Ledger.MAX_PUBLIC_BYTES + 64 * 1024L;
 
     /**
      * The leader retries a failing follower indefinitely, and faster than any election timeout. A voter that lost its
@@ -90,14 +86,14 @@ record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts clusterElect
         GrpcConfigKeys.Server.setHost(properties, address.getHostString());
         GrpcConfigKeys.Server.setPort(properties, address.getPort());
         GrpcConfigKeys.Server.setAsyncRequestThreadPoolSize(properties, 8);
-        GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES + (2 << 20)));
+        GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(RaftLogFiles.MAX_ENTRY_BYTES + (2 << 20)));
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, TimeDuration.valueOf(1_500, TimeUnit.MILLISECONDS));
     }
 
     /** Returns the properties for a client that is not a running member. */
     static RaftProperties clientProperties() {
         RaftProperties properties = new RaftProperties();
-        GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES + (2 << 20)));
+        GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(RaftLogFiles.MAX_ENTRY_BYTES + (2 << 20)));
         return properties;
     }
 
@@ -117,8 +113,8 @@ record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts clusterElect
     private static void configureLog(RaftProperties properties) {
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, APPENDER_RETRY_POLICY);
-        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES));
-        RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES + 8));
+        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(RaftLogFiles.MAX_ENTRY_BYTES));
+        RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(RaftLogFiles.MAX_ENTRY_BYTES + 8));
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(SEGMENT_BYTES));
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(64 * 1024));
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 3);

@@ -22,6 +22,7 @@ import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.raft.SideLedgerProgress.IndexedAnchor;
+import org.chancery.ledger.verify.AnchorVerifier;
 import org.chancery.ledger.verify.TransitionParser;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -146,7 +147,7 @@ final class SideLedgerTracker implements AutoCloseable {
             }
         }
         if (text.contains(SideLedgerAnchor.TYPE)) {
-            SideLedgerAnchor.findAll(entry).forEach(anchor -> uncheckedAnchors.add(new IndexedAnchor(leaf, anchor)));
+            AnchorVerifier.findAll(entry).forEach(anchor -> uncheckedAnchors.add(new IndexedAnchor(leaf, anchor)));
         }
     }
 

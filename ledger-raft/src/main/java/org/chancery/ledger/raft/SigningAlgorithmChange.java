@@ -3,7 +3,6 @@ package org.chancery.ledger.raft;
 import java.time.Clock;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.ledger.LedgerException;
@@ -13,7 +12,6 @@ import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.Pkcs11SigningKey;
 import org.chancery.ledger.verify.KeyEvent;
-import org.chancery.ledger.verify.SignatureAlgorithm;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
@@ -39,53 +37,15 @@ public final class SigningAlgorithmChange {
         this.files = new LogKeyFiles(config.data(), GroupKeyManager.toSignatureAlgorithm(algorithm));
     }
 
-    /** @throws LedgerException.Unavailable if the configured algorithms differ from the recorded ones */
-    static void requireSettingsMatchLog(LedgerNodeConfig config) {
-        if (!LocalVoterGroup.isInitialized(config) && !ClusterBootstrapper.isNode(config.data())) {
-            return; // a new standalone log; a cluster's algorithms are already fixed at bootstrap
-        }
-        for (SigningConfig.Algorithm algorithm : SigningConfig.Algorithm.values()) {
-            SignatureAlgorithm signatureAlgorithm = GroupKeyManager.toSignatureAlgorithm(algorithm);
-            boolean signs = new LogKeyFiles(config.data(), signatureAlgorithm)
-                    .findCurrentKey()
-                    .isPresent();
-            if (isConfigured(config.signing(), algorithm) && !signs) {
-                throw settingsMismatch(
-                        signatureAlgorithm,
-                        "The settings enable %s signatures, which this log has not used so far",
-                        "begin");
-            }
-            if (!isConfigured(config.signing(), algorithm) && signs) {
-                throw settingsMismatch(
-                        signatureAlgorithm, "The log also signs with %s, but the settings no longer enable it", "end");
-            }
-        }
-    }
-
-    private static LedgerException.Unavailable settingsMismatch(
-            SignatureAlgorithm signatureAlgorithm, String problem, String change) {
-        return new LedgerException.Unavailable(
-                problem.formatted(signatureAlgorithm.label().toUpperCase(Locale.ROOT))
-                        + " (chancery.signatures.…). Verifiers that require it must learn of the change from an entry. Nothing"
-                        + " was changed: revert the setting, or have an officer authorise it: ./chancery keys " + change
-                        + " --line " + signatureAlgorithm.label() + " --as NAME=FILE (docs/how-to/manage-keys.md).",
-                null);
-    }
-
-    private static boolean isConfigured(SigningConfig signing, SigningConfig.Algorithm algorithm) {
-        return signing.additional().contains(algorithm)
-                || algorithm == SigningConfig.Algorithm.P256 && signing.token().isPresent();
-    }
-
     /** See {@link LogKeyAdmin#addAlgorithm}. */
     public LogKeyAdmin.ChangeResult add(List<LogKeyAdmin.Officer> officers) {
         KeyChangeAuthorization change = KeyChangeAuthorization.of(config.origin(), files.officersFile(), officers, 1);
         rotation.requireLog();
-        if (!isConfigured(config.signing(), algorithm)) {
+        if (!SigningKeyPreconditions.isConfigured(config.signing(), algorithm)) {
             throw rejection("the settings do not enable this algorithm (chancery.signatures.further)");
         }
         if (files.pending().isEmpty()) {
-            LogKeyRotation.requireAnnounced(config.data());
+            SigningKeyPreconditions.requireAnnounced(config.data());
             if (files.findCurrentKey().isPresent()) {
                 throw rejection("the log signs with it already");
             }
@@ -125,7 +85,7 @@ public final class SigningAlgorithmChange {
     public LogKeyAdmin.ChangeResult remove(List<LogKeyAdmin.Officer> officers) {
         KeyChangeAuthorization change = KeyChangeAuthorization.of(config.origin(), files.officersFile(), officers, 1);
         rotation.requireLog();
-        LogKeyRotation.requireAnnounced(config.data());
+        SigningKeyPreconditions.requireAnnounced(config.data());
         if (files.findCurrentKey().isEmpty()) {
             throw rejection("the log does not sign with it");
         }

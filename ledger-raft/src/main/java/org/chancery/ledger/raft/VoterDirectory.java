@@ -15,7 +15,10 @@ import java.util.stream.Stream;
  *
  * @param root {@code data/voter-N}
  */
-record VoterDirectory(Path root) {
+public record VoterDirectory(Path root) {
+
+    /** Name of the file beside the voter directories that holds a restored node's previous settings. */
+    public static final String RESTORED_SETTINGS = "settings.env";
 
     /** Raft's log and votes; the log is purged once the store has its entries. */
     Path raft() {

@@ -1,7 +1,6 @@
 package org.chancery.ledger.raft;
 
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -145,9 +144,5 @@ record VoterLauncher(
                             + " is taken, or this machine has no such address",
                     null);
         }
-    }
-
-    static Path logDirectory(VoterDirectory directory, RaftGroupId group) {
-        return new RaftGroupStorage(directory, group).logDirectory();
     }
 }

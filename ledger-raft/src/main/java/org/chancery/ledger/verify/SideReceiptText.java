@@ -80,7 +80,7 @@ public record SideReceiptText(String record, String log, long index, List<Hash> 
     /** Verifies the record against the already verified main ledger entry. */
     ReceiptVerdict verifyAgainst(ReceiptVerdict.Valid valid) {
         Optional<SideLedgerAnchor> anchor =
-                SideLedgerAnchor.findAll(valid.record().getBytes(StandardCharsets.UTF_8)).stream()
+                AnchorVerifier.findAll(valid.record().getBytes(StandardCharsets.UTF_8)).stream()
                         .filter(one -> one.log().equals(log) && one.isSiblingOf(valid.origin()))
                         .findFirst();
         if (anchor.isEmpty()) {

@@ -19,6 +19,7 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.ConformanceNote;
+import org.chancery.ledger.verify.ConformanceStatementFactory;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 import org.slf4j.Logger;
@@ -298,6 +299,6 @@ public final class ConformanceAttestor implements AutoCloseable {
         SignedNote.Signature line = new SignedNote.Signature(
                 key.name(), verifierKey().keyId(), key.sign(text.getBytes(StandardCharsets.UTF_8)));
         SignedNote note = new SignedNote(text, List.of(line));
-        return new ConformanceStatement(key.name(), verifierKey().text(), head, at, findings, note.render());
+        return ConformanceStatementFactory.create(key.name(), verifierKey().text(), head, at, findings, note.render());
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.log.DiskIo;
+import org.chancery.ledger.verify.ConformanceStatementFactory;
 import org.chancery.ledger.verify.ConformanceStatementVerifier;
 import org.chancery.ledger.verify.ConformanceStatementVerifier.Outcome;
 import org.chancery.ledger.verify.VerifierKey;
@@ -43,7 +44,7 @@ final class ConformanceStatementStore {
                     .verify(Files.readAllBytes(statementFile), Optional.of(Files.readAllBytes(findingsFile)));
             if (outcome instanceof Outcome.Genuine genuine
                     && genuine.note().origin().equals(origin)) {
-                return Optional.of(new ConformanceStatement(
+                return Optional.of(ConformanceStatementFactory.create(
                         key.name(),
                         key.text(),
                         genuine.note().head(),

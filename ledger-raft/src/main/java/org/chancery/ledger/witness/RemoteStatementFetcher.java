@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.verify.ConformanceNote;
+import org.chancery.ledger.verify.ConformanceStatementFactory;
 import org.chancery.ledger.verify.ConformanceStatementVerifier;
 import org.chancery.ledger.verify.ConformanceStatementVerifier.Outcome;
 import org.chancery.ledger.verify.VerifierKey;
@@ -57,7 +58,7 @@ final class RemoteStatementFetcher {
         byte[] list = get(witness, path + "/" + note.findings().hex(), MAX_FINDINGS_BYTES)
                 .orElseThrow(() -> new RemoteWitnessException("it does not serve the list of its statement"));
         Outcome.Genuine verified = requireAuthentic(keys, statement, Optional.of(list));
-        return Optional.of(new ConformanceStatement(
+        return Optional.of(ConformanceStatementFactory.create(
                 verified.signer().name(),
                 verified.signer().text(),
                 note.head(),

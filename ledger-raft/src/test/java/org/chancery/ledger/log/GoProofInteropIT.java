@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.CommittedValue;
+import org.chancery.ledger.ReceiptContents;
 import org.chancery.testkit.GoCommand;
 import org.chancery.testkit.KeepInFastTier;
 import org.chancery.testkit.Requires;
@@ -52,8 +53,7 @@ class GoProofInteropIT {
             Checkpoint signed = key.sign(store.head(), Instant.parse("2026-11-24T01:02:03Z"));
             CommittedValue value = new CommittedValue(0, "name", Optional.empty());
             for (int index : new int[] {0, 255, 256, 511, LEAVES - 1}) {
-                extractProof(ReceiptFactory.of(store, index, signed)
-                        .withValues(List.of(value))
+                extractProof(ReceiptContents.withValues(ReceiptFactory.of(store, index, signed), List.of(value))
                         .text());
                 assertThat(runGoVerifier(vkey))
                         .isEqualTo(new Outcome(0, "entry " + index + " of " + LEAVES + " in " + ORIGIN + "\n"));

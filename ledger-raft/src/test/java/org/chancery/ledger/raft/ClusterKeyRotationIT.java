@@ -226,7 +226,7 @@ class ClusterKeyRotationIT {
         long fresh = nodes.append(VoterGroupFixture.entry(UUID.randomUUID())).index();
         assertThat(verify(receipt(keyless, fresh), trust(firstKey))).isInstanceOf(ReceiptVerdict.Valid.class);
         assertThat(keyFiles(keyless)).hasSize(2);
-        assertThat(LogKeyAdmin.history(nodes.directory(keyless))).hasValue(LogKeyAdmin.EMPTY_HISTORY);
+        assertThat(LogKeyAdmin.history(nodes.directory(keyless))).hasValue(KeyHistory.NONE.text());
     }
 
     /** The change is interrupted after the compromise is logged, then repeated on another node. */
@@ -332,7 +332,7 @@ class ClusterKeyRotationIT {
         byte[] lookalike = "{\"facts\":{\"kind\":\"log-key\"},\"kind\":\"business\"}".getBytes(StandardCharsets.UTF_8);
         nodes.append(new LedgerEntry(UUID.randomUUID(), lookalike, new byte[0]));
         nodes.awaitEqualHeads();
-        assertThat(LogKeyAdmin.history(nodes.directory("voter-2"))).hasValue(LogKeyAdmin.EMPTY_HISTORY);
+        assertThat(LogKeyAdmin.history(nodes.directory("voter-2"))).hasValue(KeyHistory.NONE.text());
         long index =
                 appendKeyEvents(new KeyEvent.Added(distributeNextKey().verifierKey(), VerifierKey.parse(firstKey)));
         VoterGroupFixture.await(

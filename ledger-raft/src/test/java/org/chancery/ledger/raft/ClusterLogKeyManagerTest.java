@@ -56,19 +56,6 @@ class ClusterLogKeyManagerTest {
     }
 
     @Test
-    void theftThatIsFoundLaterCoversTheKeyThatNeverSignedAndNotTheOneThatDid() {
-        List<KeyEvent> events = List.of(
-                new Added(second, first),
-                new Added(third, first),
-                new Retired(first),
-                new Retired(second),
-                new Added(key(4), third),
-                new Retired(third));
-        assertThat(KeyRetirement.compromiseEvents(first, Instant.EPOCH, events))
-                .containsExactly(new Compromised(first, Instant.EPOCH), new Compromised(second, Instant.EPOCH));
-    }
-
-    @Test
     void laterOfTwoSuccessorsWins() {
         List<KeyEvent> events = List.of(new Added(second, first), new Added(third, first), new Retired(first));
         assertThat(ClusterLogKeyManager.activeSuccessor(events, first)).contains(third);

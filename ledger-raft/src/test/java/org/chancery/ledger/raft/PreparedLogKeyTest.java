@@ -131,27 +131,27 @@ class PreparedLogKeyTest {
         LogKeyFiles main = LogKeyFiles.main(data);
         LogSigningKeys first = LogSigningKeys.open(voter.logKey("log.p12"), ORIGIN);
         Files.writeString(data.resolve("log.vkey"), first.verifierKey().text() + "\n");
-        LogKeyRotation.requireAnnounced(data);
+        SigningKeyPreconditions.requireAnnounced(data);
         LogKeyFiles.PendingKey next = main.writePending(voter, main.newFileName(), main.currentKey());
         LogSigningKeys second = LogSigningKeys.open(voter.logKey(next.file()), ORIGIN);
-        LogKeyRotation.requireAnnounced(data); // the first key is still active
+        SigningKeyPreconditions.requireAnnounced(data); // the first key is still active
         main.writeHistory(historyWith(first, new KeyEvent.Compromised(first.verifierKey(), Instant.EPOCH)));
-        assertThatThrownBy(() -> LogKeyRotation.requireAnnounced(data))
+        assertThatThrownBy(() -> SigningKeyPreconditions.requireAnnounced(data))
                 .as("it was stolen, as an entry says")
                 .hasMessageContaining("key change is incomplete");
         main.writeHistory(KeyHistory.NONE);
         main.activate(next, second.verifierKey());
-        assertThatThrownBy(() -> LogKeyRotation.requireAnnounced(data))
+        assertThatThrownBy(() -> SigningKeyPreconditions.requireAnnounced(data))
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining("key change is incomplete")
                 .hasMessageContaining("repeat the same ./chancery keys");
         main.writeHistory(historyWith(second, new KeyEvent.Added(second.verifierKey(), second.verifierKey())));
-        assertThatThrownBy(() -> LogKeyRotation.requireAnnounced(data))
+        assertThatThrownBy(() -> SigningKeyPreconditions.requireAnnounced(data))
                 .hasMessageContaining("key change is incomplete");
         main.writeHistory(historyWith(second, new KeyEvent.Added(second.verifierKey(), first.verifierKey())));
-        LogKeyRotation.requireAnnounced(data);
+        SigningKeyPreconditions.requireAnnounced(data);
         main.finish(next, List.of(voter));
-        LogKeyRotation.requireAnnounced(data);
+        SigningKeyPreconditions.requireAnnounced(data);
     }
 
     /** The witness policy is never updated to the new key before that key is active. */
@@ -168,7 +168,7 @@ class PreparedLogKeyTest {
         Path obstacle = Files.createDirectories(data.resolve("witnesses.policy.new/x"));
         assertThatThrownBy(() -> main.activate(next, second)).isInstanceOf(UncheckedIOException.class);
         assertThat(main.isInUse(next)).isTrue();
-        assertThatThrownBy(() -> LogKeyRotation.requireAnnounced(data))
+        assertThatThrownBy(() -> SigningKeyPreconditions.requireAnnounced(data))
                 .hasMessageContaining("key change is incomplete");
         Files.delete(obstacle);
         main.activate(next, second);

@@ -86,7 +86,7 @@ class RaftSegmentRepairTest {
         LogSegment.readSegmentFile(
                 file.toFile(),
                 segment.getStartEnd(),
-                SizeInBytes.valueOf(RaftSettings.MAX_ENTRY_BYTES),
+                SizeInBytes.valueOf(RaftLogFiles.MAX_ENTRY_BYTES),
                 CorruptionPolicy.EXCEPTION,
                 null,
                 entry -> read.incrementAndGet());
@@ -260,7 +260,7 @@ class RaftSegmentRepairTest {
     }
 
     private static Path openSegment(VoterDirectory voter) throws IOException {
-        Path log = VoterLauncher.logDirectory(voter, new RaftMembership("chancery.test/main", List.of()).ledgerGroup());
+        Path log = new RaftGroupStorage(voter, new RaftMembership("chancery.test/main", List.of()).ledgerGroup()).logDirectory();
         try (Stream<Path> files = Files.list(log)) {
             return files.filter(found -> found.getFileName().toString().startsWith("log_inprogress"))
                     .findFirst()

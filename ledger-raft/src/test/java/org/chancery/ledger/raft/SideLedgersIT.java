@@ -25,6 +25,7 @@ import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.SideLedgerService.Status;
 import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.verify.AnchorVerifier;
 import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
@@ -361,12 +362,12 @@ class SideLedgersIT {
                     () -> !main.sideLedgers().pendingAnchors().isEmpty());
             SideLedgerAnchor next = main.sideLedgers().pendingAnchors().getFirst();
             List<SideLedgerAnchor> recorded = main.leaves(0, main.head().size()).stream()
-                    .flatMap(leaf -> SideLedgerAnchor.findAll(leaf.publicPart()).stream())
+                    .flatMap(leaf -> AnchorVerifier.findAll(leaf.publicPart()).stream())
                     .toList();
             assertThat(recorded).hasSize(2);
-            assertThat(recorded.getLast().isConsistentWith(Optional.of(recorded.getFirst())))
+            assertThat(AnchorVerifier.isConsistent(recorded.getLast(), Optional.of(recorded.getFirst())))
                     .isTrue();
-            assertThat(next.isConsistentWith(Optional.of(recorded.getLast()))).isTrue();
+            assertThat(AnchorVerifier.isConsistent(next, Optional.of(recorded.getLast()))).isTrue();
         }
     }
 

@@ -48,7 +48,7 @@ class SubjectKeyTransferTest {
     @Test
     void tableLongerThanAMessageIsCopiedInParts() throws IOException {
         create(150_000);
-        assertThat(table.encode().length).isGreaterThan((int) RaftSettings.MAX_ENTRY_BYTES);
+        assertThat(table.encode().length).isGreaterThan((int) RaftLogFiles.MAX_ENTRY_BYTES);
         assertThat(SubjectKeyTransfer.fetch(this::send, LEADER).encode()).isEqualTo(table.encode());
         assertThat(responseSizes).hasSizeGreaterThan(2).allMatch(size -> size < 5 << 20);
     }

@@ -22,6 +22,7 @@ import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Disclosure;
 import org.chancery.ledger.CommittedValue.PersonalField;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.ReceiptContents;
 import org.chancery.ledger.Salt;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
@@ -100,8 +101,7 @@ class ReceiptValuesTest {
         LogStore store = log.store;
         long index = store.head().size();
         store.append(new java.util.UUID(8, index), 3, index, record.getBytes(StandardCharsets.UTF_8), new byte[] {1});
-        return ReceiptFactory.of(store, index, log.checkpoint(store.head().size()))
-                .withValues(disclosed);
+        return ReceiptContents.withValues(ReceiptFactory.of(store, index, log.checkpoint(store.head().size())), disclosed);
     }
 
     private ReceiptVerdict verify(String text) {
@@ -109,7 +109,7 @@ class ReceiptValuesTest {
     }
 
     private ReceiptVerdict verifyWithValues(UnaryOperator<List<CommittedValue>> change) {
-        return verify(receipt.withValues(change.apply(new ArrayList<>(values))).text());
+        return verify(ReceiptContents.withValues(receipt, change.apply(new ArrayList<>(values))).text());
     }
 
     @Test
@@ -163,7 +163,7 @@ class ReceiptValuesTest {
     @Test
     void recordThatCommitsToNothingShowsNothing() {
         Receipt bare = ReceiptFactory.of(log.store, 1, log.checkpoint(6));
-        assertThat(verify(bare.withValues(values.subList(0, 1)).text()))
+        assertThat(verify(ReceiptContents.withValues(bare, values.subList(0, 1)).text()))
                 .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.FIELD_ADDED, "id"));
     }
 

@@ -17,6 +17,7 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.CaseCertificateNote;
+import org.chancery.ledger.verify.ConformanceStatementFactory;
 import org.chancery.ledger.verify.VerifierKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -182,7 +183,7 @@ class RemoteCertificateFetcherTest {
     }
 
     private ConformanceStatement statementWith(ConformanceFinding... findings) {
-        return new ConformanceStatement(
+        return ConformanceStatementFactory.create(
                 CertifyingWitnessFixture.NAME,
                 court.witness.conformanceKey().text(),
                 log.store().head(),

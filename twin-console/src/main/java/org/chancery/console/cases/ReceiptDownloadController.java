@@ -8,7 +8,6 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.CaseProofPage;
-import org.chancery.ledger.LogKeyAdmin;
 import org.chancery.ledger.Receipt;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
@@ -54,7 +53,7 @@ class ReceiptDownloadController {
                     .path("/verify")
                     .toUriString();
             // without the key history, the page still verifies under the current key
-            String history = keyFile.history().orElse(LogKeyAdmin.EMPTY_HISTORY);
+            String history = keyFile.history().orElse(CaseProofPage.EMPTY_HISTORY);
             return attachment(number, ".html", HTML, page.html(verifyUrl, keyFile.main(), history, time.zone()));
         } catch (EngineException.NotPermitted hidden) {
             throw new EngineException.NotFound("case", number);

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.function.Predicate;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.ReceiptContents;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.twin.CityState;
 import org.chancery.twin.DeviceCommand;
@@ -132,7 +133,7 @@ record DefaultTwinReadModel(
         String name = (device + "-" + reading.attribute()).replaceAll("[^A-Za-z0-9_-]", "_");
         return new Proof(
                 indexed.entry(),
-                entryReceipt.anchorIndex(),
+                ReceiptContents.anchorIndex(entryReceipt),
                 "reading-" + name.substring(0, Math.min(name.length(), 80)) + "-"
                         + reading.at().toEpochMilli() + ".receipt",
                 decrypted

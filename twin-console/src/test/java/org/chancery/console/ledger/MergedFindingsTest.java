@@ -8,6 +8,7 @@ import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.verify.ConformanceStatementFactory;
 import org.junit.jupiter.api.Test;
 
 /** Findings from several witnesses appear once on the ledger page, as either agreed or disputed. */
@@ -20,7 +21,7 @@ class MergedFindingsTest {
             new ConformanceFinding.Deviation("c", 12, "", "it came after the end");
 
     private static ConformanceStatement statement(String witness, long size, ConformanceFinding... findings) {
-        return new ConformanceStatement(
+        return ConformanceStatementFactory.create(
                 witness,
                 witness + "+00000000+AA",
                 new TreeHead(size, new Hash(new byte[32])),

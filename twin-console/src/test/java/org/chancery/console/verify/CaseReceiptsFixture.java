@@ -25,6 +25,7 @@ import org.chancery.ledger.CommittedValue.Disclosure;
 import org.chancery.ledger.CommittedValue.PersonalField;
 import org.chancery.ledger.NodeSigningKey;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.ReceiptContents;
 import org.chancery.ledger.Salt;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
@@ -104,7 +105,7 @@ final class CaseReceiptsFixture implements AutoCloseable {
                 + "[{\"facts\":{\"status\":\"GRANTED\"},\"type\":\"status\"}],\"v\":2}");
         Checkpoint newest = signers.checkpoint(store.head());
         for (int i = 0; i < caseIndexes.size(); i++) {
-            receipts.add(ReceiptFactory.of(store, caseIndexes.get(i), newest).withValues(values.get(i)));
+            receipts.add(ReceiptContents.withValues(ReceiptFactory.of(store, caseIndexes.get(i), newest), values.get(i)));
         }
         other = ReceiptFactory.of(store, another, newest);
         page = new CaseProofPage(receipts, Optional.of(ReceiptFactory.of(store, deployment, newest)), FILES);

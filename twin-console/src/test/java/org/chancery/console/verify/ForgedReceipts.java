@@ -14,6 +14,7 @@ import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.ReceiptContents;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.ReceiptFactory;
 import org.chancery.ledger.verify.MerkleHasher;
@@ -304,7 +305,7 @@ final class ForgedReceipts {
         addPage("no records", base, new CaseProofPage(List.of(), page.deployment(), page.files()), key);
         for (int i = 0; i < 3; i++) {
             List<Receipt> closed = new ArrayList<>(receipts);
-            closed.set(i, receipts.get(i).withValues(List.of()));
+            closed.set(i, ReceiptContents.withValues(receipts.get(i), List.of()));
             addPage("fields hidden in " + i, base, new CaseProofPage(closed, page.deployment(), page.files()), key);
         }
         addPage("another key", base, page, foreign.logKey().text());

@@ -25,7 +25,6 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.chancery.console.SharedChromium;
 import org.chancery.ledger.CaseProofPage;
-import org.chancery.ledger.LogKeyAdmin;
 
 /**
  * Chromium and a small server with the verifier's script: at {@code plain.test} over plain HTTP, without WebCrypto, and
@@ -69,7 +68,7 @@ public final class VerifierBrowserFixture implements AutoCloseable {
         secure.setHttpsConfigurator(new HttpsConfigurator(selfSignedContext()));
         serve("/verify.js", "text/javascript", CaseProofPage.script());
         serve("/program", "text/html", HEAD + BYTES);
-        serve("/log.keys", "text/plain", LogKeyAdmin.EMPTY_HISTORY);
+        serve("/log.keys", "text/plain", CaseProofPage.EMPTY_HISTORY);
         serve("/officers.vkey", "text/plain", "");
         STYLES.forEach(name -> serve("/console/" + name, "text/css", style(name)));
         secure.setExecutor(handshakes);

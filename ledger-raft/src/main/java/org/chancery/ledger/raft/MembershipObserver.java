@@ -1,0 +1,13 @@
+package org.chancery.ledger.raft;
+
+import org.chancery.ledger.ClusterMembership;
+
+/** A cluster node's log observer, which also reports the membership that results from the log. */
+public interface MembershipObserver extends LogObserver {
+
+    /** Returns this node's view of the membership. */
+    ClusterMembership nodes();
+
+    /** Returns whether a member should lead only when no other can. */
+    boolean isStandby(String member);
+}

@@ -1,0 +1,20 @@
+package org.chancery.ledger.verify;
+
+import java.time.Instant;
+import java.util.List;
+import org.chancery.ledger.ConformanceFinding;
+import org.chancery.ledger.ConformanceStatement;
+import org.chancery.ledger.TreeHead;
+
+/** Creates statements whose findings list and digest match their findings. */
+public final class ConformanceStatementFactory {
+
+    private ConformanceStatementFactory() {}
+
+    /** See {@link ConformanceStatement} for the parameters. The note is not verified. */
+    public static ConformanceStatement create(
+            String witness, String key, TreeHead head, Instant at, List<ConformanceFinding> findings, String note) {
+        String text = FindingListCodec.format(findings);
+        return new ConformanceStatement(witness, key, head, at, findings, note, text, FindingListCodec.digest(text));
+    }
+}
