@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import org.chancery.ledger.LogKeyAdmin;
-import org.chancery.ledger.OfficerSignatures;
+import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
+import org.chancery.ledger.raft.keyadmin.OfficerSignatures;
 import org.chancery.rules.CalendarFile;
 
 /**

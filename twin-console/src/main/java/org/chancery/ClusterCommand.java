@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.console.security.AccountStore;
 import org.chancery.console.security.DemoAccounts;
-import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.SigningConfig;
+import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
 
 /**

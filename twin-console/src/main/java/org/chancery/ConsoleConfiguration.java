@@ -29,6 +29,7 @@ import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.ShardedEngine;
+import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.processes.StarterServiceTemplate;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -142,7 +143,7 @@ class ConsoleConfiguration {
 
     @Bean
     LogKeyFile logKeyFile(DataDirectory folder) {
-        return new LogKeyFile(folder.path().resolve("log.vkey"));
+        return new LogKeyFile(folder.path().resolve("log.vkey"), LogKeyAdmin::history);
     }
 
     @Bean

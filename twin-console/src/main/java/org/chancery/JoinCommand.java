@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.ledger.ClusterSetup;
-import org.chancery.ledger.PendingJoin;
+import org.chancery.ledger.raft.cluster.ClusterSetup;
+import org.chancery.ledger.raft.cluster.PendingJoin;
 
 /**
  * {@code ./chancery join}: prepares a new node for a running cluster, or a new key for a stopped node. Prints the

@@ -15,9 +15,9 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.ShardedEngine;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.SubjectKeyStore;
+import org.chancery.ledger.node.LedgerNode;
 
 /**
  * A shard whose voters are running but whose engine is not, for commands that inspect its database.

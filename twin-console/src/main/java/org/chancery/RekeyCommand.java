@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.ledger.IncompleteKeyRotationException;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.function.Function;
-import org.chancery.ledger.LogKeyAdmin;
+import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.rules.NoCalendarException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,6 +1,6 @@
 package org.chancery;
 
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.ledger.NodeSigningKey;
+import org.chancery.ledger.proof.NodeSigningKey;
 
 /**
  * The start-up configuration of an engine node.

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.chancery.engine.DocumentService.Party;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.RetryingClient;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

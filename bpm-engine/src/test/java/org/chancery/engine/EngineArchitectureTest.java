@@ -1,7 +1,11 @@
 package org.chancery.engine;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -17,6 +21,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
 import java.util.Date;
+import org.chancery.ledger.verify.AnchorVerifier;
 
 /** Package dependency rules for the engine module. */
 @AnalyzeClasses(packages = "org.chancery.engine", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -42,8 +47,11 @@ class EngineArchitectureTest {
             .resideInAnyPackage("org.operaton..", "jakarta..", "com.zaxxer..", "org.chancery.engine.*..");
 
     @ArchTest
-    static final ArchRule onlyLedgerApiIsUsed =
-            noClasses().should().dependOnClassesThat().resideInAnyPackage("org.chancery.ledger.*..");
+    static final ArchRule onlyLedgerApiIsUsed = noClasses()
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("org.chancery.ledger.*..")
+                    .and(resideOutsideOfPackage("org.chancery.ledger.proof"))
+                    .and(not(type(AnchorVerifier.class))));
 
     @ArchTest
     static final ArchRule otherModulesAreNotImported = noClasses()
@@ -101,15 +109,15 @@ class EngineArchitectureTest {
             .that()
             .resideInAPackage("org.chancery.engine.conformance..")
             .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage(
+            .onlyDependOnClassesThat(resideInAnyPackage(
                     "java..",
                     "org.chancery.engine.conformance..",
                     "org.chancery.ledger",
                     "org.operaton.bpm.model..",
                     "org.camunda.feel..",
                     "camundajar.impl.scala..",
-                    "com.fasterxml.jackson..");
+                    "com.fasterxml.jackson..")
+                    .or(type(AnchorVerifier.class)));
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles =

@@ -36,7 +36,7 @@ import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -20,8 +20,8 @@ import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.fixtures.TestTimers;
-import org.chancery.ledger.NodeSigningKey;
 import org.chancery.ledger.SubjectKeyStore;
+import org.chancery.ledger.proof.NodeSigningKey;
 
 /** A complete node whose in-memory ledger and keys outlive it. Each start is a restart in the same directory. */
 final class LicenceNodeFixture {

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

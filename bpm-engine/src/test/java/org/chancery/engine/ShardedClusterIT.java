@@ -11,7 +11,7 @@ import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import java.util.stream.Stream;
 import org.chancery.engine.fixtures.TestTimers;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -33,7 +33,7 @@ import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.DiskSpace;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.KeepInFastTier;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;

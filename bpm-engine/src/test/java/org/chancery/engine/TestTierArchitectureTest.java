@@ -1,7 +1,7 @@
 package org.chancery.engine;
 
 import org.chancery.engine.fixtures.PostgresServer;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
 

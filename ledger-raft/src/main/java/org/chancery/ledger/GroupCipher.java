@@ -12,7 +12,7 @@ public interface GroupCipher {
 
     /**
      * Returns the names of all group key generations, oldest first; the last is used for encryption.
-     * {@link LedgerNode#rotateGroupKey} adds one.
+     * {@code LedgerNode.rotateGroupKey} adds one.
      */
     List<String> generations();
 

@@ -68,7 +68,8 @@ class LedgerArchitectureTest {
                     "org.chancery.twin..",
                     "org.chancery.console..");
 
+    /** Every package is its own slice, including the root package and nested packages. */
     @ArchTest
     static final ArchRule noPackageCycles =
-            slices().matching("org.chancery.ledger.(*)..").should().beFreeOfCycles();
+            slices().matching("org.chancery.(**)").should().beFreeOfCycles();
 }

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Retries and waits for tests that run voters on a machine that may be under load. */
-final class LedgerRetries {
+public final class LedgerRetries {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration RETRY_DELAY = Duration.ofMillis(10);
@@ -17,11 +17,11 @@ final class LedgerRetries {
     private LedgerRetries() {}
 
     /** Appends the entry, retrying on transient failures. Creates exactly one leaf. */
-    static AppendResult append(Ledger ledger, LedgerEntry entry) {
+    public static AppendResult append(Ledger ledger, LedgerEntry entry) {
         return retry(() -> ledger.append(entry, ledger.writableTerm().orElse(0L)));
     }
 
-    static List<AppendResult> append(Ledger ledger, List<LedgerEntry> entries) {
+    public static List<AppendResult> append(Ledger ledger, List<LedgerEntry> entries) {
         return retry(() -> ledger.append(entries, ledger.writableTerm().orElse(0L)));
     }
 
@@ -39,7 +39,7 @@ final class LedgerRetries {
         }
     }
 
-    static void await(BooleanSupplier condition) {
+    public static void await(BooleanSupplier condition) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as("in time").isLessThan(deadline);

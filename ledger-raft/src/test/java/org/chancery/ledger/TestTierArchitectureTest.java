@@ -1,6 +1,7 @@
 package org.chancery.ledger;
 
-import org.chancery.ledger.raft.LocalVoterGroup;
+import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.group.LocalVoterGroup;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
 

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.node.LedgerNodeIT;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.ConformanceNote;
 import org.chancery.ledger.verify.SignedNote;

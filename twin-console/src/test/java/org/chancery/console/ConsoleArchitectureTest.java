@@ -1,5 +1,7 @@
 package org.chancery.console;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -24,12 +26,12 @@ class ConsoleArchitectureTest {
             .that()
             .resideInAPackage("org.chancery.console..")
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
+            .dependOnClassesThat(resideInAnyPackage(
                     "org.chancery.engine.*..",
                     "org.chancery.ledger.*..",
                     "org.chancery.twin.*..",
-                    "org.chancery.processes..");
+                    "org.chancery.processes..")
+                    .and(resideOutsideOfPackage("org.chancery.ledger.proof")));
 
     @ArchTest
     static final ArchRule VIEWS_DO_NOT_USE_OPERATON_RATIS_OR_JDBC = noClasses()

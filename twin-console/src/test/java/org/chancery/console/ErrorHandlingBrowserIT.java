@@ -11,7 +11,7 @@ import java.util.Set;
 import org.chancery.console.security.AccountStore;
 import org.chancery.console.security.UserAccount;
 import org.chancery.engine.Actor.Role;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;

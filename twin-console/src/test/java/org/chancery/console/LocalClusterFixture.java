@@ -26,7 +26,7 @@ import org.chancery.Application;
 import org.chancery.ClusterCommand;
 import org.chancery.console.security.AccountStore;
 import org.chancery.console.security.UserAccount;
-import org.chancery.ledger.ClusterSetup;
+import org.chancery.ledger.raft.cluster.ClusterSetup;
 
 /** Runs {@code ./chancery cluster N} as a user would: separate processes on consecutive ports. */
 final class LocalClusterFixture implements AutoCloseable {

@@ -10,7 +10,7 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ShardedEngine;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import org.springframework.context.annotation.Bean;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

@@ -1,5 +1,7 @@
 package org.chancery.twin;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -16,8 +18,7 @@ class TwinArchitectureTest {
     @ArchTest
     static final ArchRule USES_ONLY_PUBLIC_APIS_AND_NO_FRAMEWORK = noClasses()
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
+            .dependOnClassesThat(resideInAnyPackage(
                     "org.chancery",
                     "org.chancery.console..",
                     "org.chancery.engine.*..",
@@ -25,7 +26,8 @@ class TwinArchitectureTest {
                     "org.chancery.processes..",
                     "org.operaton..",
                     "org.springframework..",
-                    "com.vaadin..");
+                    "com.vaadin..")
+                    .and(resideOutsideOfPackage("org.chancery.ledger.proof")));
 
     @ArchTest
     static final ArchRule JENA_ONLY_IN_RDF = onlyIn("org.apache.jena..", "..twin.rdf");

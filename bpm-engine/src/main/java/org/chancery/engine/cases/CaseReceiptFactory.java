@@ -17,13 +17,13 @@ import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.DeploymentLeafFinder;
 import org.chancery.engine.persistence.RecordedFieldDecryptor;
-import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
-import org.chancery.ledger.ReceiptContents;
 import org.chancery.ledger.SubjectKeyStore;
+import org.chancery.ledger.proof.CaseProofPage;
+import org.chancery.ledger.proof.ReceiptContents;
 
 /** Creates receipts for a case's records, disclosing the values that the recipient may see. */
 final class CaseReceiptFactory {

@@ -18,8 +18,8 @@ import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.task.ActorAuthority;
-import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.proof.CaseProofPage;
 
 /** Implements the case service. Each call checks what the actor may see and reads in one transaction. */
 final class DefaultCaseService implements CaseService {

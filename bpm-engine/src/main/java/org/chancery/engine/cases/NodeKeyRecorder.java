@@ -5,7 +5,7 @@ import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.register.RegisterRepository;
-import org.chancery.ledger.NodeSigningKey;
+import org.chancery.ledger.proof.NodeSigningKey;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**

@@ -16,11 +16,11 @@ import org.chancery.engine.ModelService;
 import org.chancery.engine.RowRestoration;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.shard.ShardCoordinator;
-import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.proof.CaseProofPage;
 
 /** Wraps an engine's services for a cluster: reads are served locally and commands go to the leader. */
 public final class ClusteredServices {

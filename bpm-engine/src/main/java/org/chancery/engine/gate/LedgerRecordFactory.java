@@ -21,7 +21,7 @@ import org.chancery.engine.rowimage.RowImage;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.NodeSigningKey;
+import org.chancery.ledger.proof.NodeSigningKey;
 
 /** Builds the record of a transaction: a public part (canonical JSON, RFC 8785) and an encrypted private part. */
 public final class LedgerRecordFactory {

@@ -33,8 +33,8 @@ import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
-import org.chancery.ledger.ReceiptContents;
 import org.chancery.ledger.SubjectKeyStore;
+import org.chancery.ledger.proof.ReceiptContents;
 
 /** Manages households. Each call is authorised, and commits its changes and its record in one transaction. */
 public final class DefaultHouseholdService implements HouseholdService {

@@ -21,7 +21,7 @@ import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.NodeSigningKey;
+import org.chancery.ledger.proof.NodeSigningKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

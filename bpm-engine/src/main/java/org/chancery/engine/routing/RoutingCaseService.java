@@ -16,8 +16,8 @@ import org.chancery.engine.cases.IdempotencyKey;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardReplica;
-import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.proof.CaseProofPage;
 
 /** Routes case commands to their shard and merges queries across shards. */
 public record RoutingCaseService(DefaultShardRegistry shards, CrossShardApplicantLookup applicants)

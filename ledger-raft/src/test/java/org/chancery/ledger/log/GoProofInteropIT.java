@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.CommittedValue;
-import org.chancery.ledger.ReceiptContents;
+import org.chancery.ledger.proof.ReceiptContents;
 import org.chancery.testkit.GoCommand;
 import org.chancery.testkit.KeepInFastTier;
 import org.chancery.testkit.Requires;

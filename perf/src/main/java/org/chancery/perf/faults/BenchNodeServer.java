@@ -15,9 +15,9 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardedEngine;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.gate.CommitFailpoints;
-import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.node.LedgerNode;
 
 /** The ledger and engines of one {@link MultiProcessCluster} process, with the requests common to all workloads. */
 public final class BenchNodeServer {

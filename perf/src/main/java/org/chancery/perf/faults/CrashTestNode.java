@@ -23,8 +23,8 @@ import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.gate.CommitFailpoints.Step;
 import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.node.LedgerNode;
 
 /**
  * The process that crashes: three voters and an engine, without Spring. It starts in its predecessor's directory,

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.ledger.ClusterSetup;
 import org.chancery.ledger.SigningConfig;
+import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.perf.hosts.VirtualHosts;
 import org.chancery.perf.hosts.VirtualNetwork;
 

@@ -22,8 +22,8 @@ import org.chancery.engine.DecisionReevaluation;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
-import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.MachineInfo;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 

@@ -13,8 +13,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.fixtures.PostgresServer;
-import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.SampleSummary;
 
 /**

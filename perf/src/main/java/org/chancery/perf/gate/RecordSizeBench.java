@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.ledger.Leaf;
-import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.node.LedgerNode;
 
 /** Runs a few business registration cases in sequence and reports the size of each kind of record. */
 public final class RecordSizeBench {

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.SampleSummary;
 
 /**

@@ -15,8 +15,8 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.IntegrityService;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.gate.EngineVariant;
 
 /**

@@ -11,9 +11,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
-import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.SampleSummary;
 

@@ -36,9 +36,9 @@ import org.chancery.engine.scenario.ScenarioInterpreter;
 import org.chancery.engine.scenario.ScenarioScript;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
-import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.NodeSigningKey;
+import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.proof.NodeSigningKey;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.rules.TestCalendar;
 

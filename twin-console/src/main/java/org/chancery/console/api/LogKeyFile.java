@@ -4,10 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.chancery.ledger.LogKeyAdmin;
+import java.util.function.Function;
 
-/** The file with the log's public verifier keys, one per line, Ed25519 first. */
-public record LogKeyFile(Path path) {
+/**
+ * The file with the log's public verifier keys, one per line, Ed25519 first.
+ *
+ * @param historyReader reads the published key history from a data directory
+ */
+public record LogKeyFile(Path path, Function<Path, Optional<String>> historyReader) {
 
     /** Returns the Ed25519 key, which signs every receipt. */
     public String main() throws IOException {
@@ -16,9 +20,9 @@ public record LogKeyFile(Path path) {
         }
     }
 
-    /** Returns the key history (see {@link LogKeyAdmin#history}), or empty if it has been lost. */
+    /** Returns the key history ({@code log.keys}), or empty if it has been lost. */
     public Optional<String> history() {
-        return LogKeyAdmin.history(path.toAbsolutePath().getParent());
+        return historyReader.apply(path.toAbsolutePath().getParent());
     }
 
     /** Returns the officers who may authorise key changes, from {@code officers.vkey}; empty if the file is missing. */

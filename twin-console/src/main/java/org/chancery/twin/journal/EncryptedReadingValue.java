@@ -10,9 +10,9 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.chancery.engine.HouseholdKeyProvider;
-import org.chancery.ledger.BatchMerkleTree;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Salt;
+import org.chancery.ledger.proof.BatchMerkleTree;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
 

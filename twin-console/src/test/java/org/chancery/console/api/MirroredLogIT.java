@@ -23,12 +23,13 @@ import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
+import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestSeed;
@@ -127,7 +128,7 @@ class MirroredLogIT {
         web.registerBean(
                 PublicLogController.class,
                 () -> new PublicLogController(
-                        engine, FakeShardRegistry.only(engine), new LogKeyFile(temp.resolve("data/log.vkey"))));
+                        engine, FakeShardRegistry.only(engine), new LogKeyFile(temp.resolve("data/log.vkey"), LogKeyAdmin::history)));
         tomcat = new Tomcat();
         tomcat.setBaseDir(temp.resolve("tomcat").toString());
         tomcat.setPort(0);

@@ -18,18 +18,18 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Disclosure;
 import org.chancery.ledger.CommittedValue.PersonalField;
-import org.chancery.ledger.NodeSigningKey;
 import org.chancery.ledger.Receipt;
-import org.chancery.ledger.ReceiptContents;
 import org.chancery.ledger.Salt;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
+import org.chancery.ledger.proof.CaseProofPage;
+import org.chancery.ledger.proof.NodeSigningKey;
+import org.chancery.ledger.proof.ReceiptContents;
 
 /** A log with two cases and filler records, its signers, and the genuine receipts and page of the first case. */
 final class CaseReceiptsFixture implements AutoCloseable {

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.chancery.console.SharedChromium;
-import org.chancery.ledger.CaseProofPage;
+import org.chancery.ledger.proof.CaseProofPage;
 
 /**
  * Chromium and a small server with the verifier's script: at {@code plain.test} over plain HTTP, without WebCrypto, and

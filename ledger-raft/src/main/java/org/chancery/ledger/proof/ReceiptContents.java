@@ -1,0 +1,47 @@
+package org.chancery.ledger.proof;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.chancery.ledger.CommittedValue;
+import org.chancery.ledger.Receipt;
+import org.chancery.ledger.verify.MalformedTextException;
+import org.chancery.ledger.verify.ReceiptText;
+import org.chancery.ledger.verify.SideReceiptText;
+
+/** Reads and extends the text of a {@link Receipt} issued by this log. */
+public final class ReceiptContents {
+
+    private ReceiptContents() {}
+
+    /**
+     * Returns a copy that includes the record's committed values.
+     *
+     * @param values all values, ordered by transition and then by name; withheld values have no salt
+     */
+    public static Receipt withValues(Receipt receipt, List<CommittedValue> values) {
+        try {
+            ReceiptText bare = ReceiptText.parse(receipt.text().getBytes(StandardCharsets.UTF_8));
+            return new Receipt(
+                    receipt.index(),
+                    new ReceiptText(bare.record(), values, bare.index(), bare.proof(), bare.checkpoint()).render());
+        } catch (MalformedTextException e) {
+            throw new IllegalStateException("cannot parse a receipt issued by this log", e);
+        }
+    }
+
+    /**
+     * Returns the index of the main ledger entry that anchors a
+     * {@linkplain org.chancery.ledger.SideLedgerService#receipt side ledger receipt}.
+     */
+    public static long anchorIndex(Receipt receipt) {
+        return parseSideReceipt(receipt).anchorReceipt().index();
+    }
+
+    static SideReceiptText parseSideReceipt(Receipt receipt) {
+        try {
+            return SideReceiptText.parse(receipt.text().getBytes(StandardCharsets.UTF_8));
+        } catch (MalformedTextException e) {
+            throw new IllegalStateException("not a side ledger receipt", e);
+        }
+    }
+}

@@ -1,0 +1,353 @@
+package org.chancery.ledger.raft.backup;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.log.LogStore;
+import org.chancery.ledger.raft.backup.LedgerBackup.RestoreOptions;
+import org.chancery.ledger.raft.backup.LedgerBackup.RestoreResult;
+import org.chancery.ledger.raft.keys.GroupKeyRing;
+import org.chancery.ledger.raft.membership.ClusterFile;
+import org.chancery.ledger.raft.membership.MemberKey;
+import org.chancery.ledger.raft.membership.RaftMembership;
+import org.chancery.ledger.raft.storage.RaftGroupStorage;
+import org.chancery.ledger.raft.storage.RaftLogFiles;
+import org.chancery.ledger.raft.storage.SideLedgerDirectory;
+import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.subjectkeys.SubjectKeyTable;
+import org.chancery.ledger.verify.CheckpointNote;
+import org.chancery.ledger.verify.MalformedTextException;
+import org.chancery.ledger.verify.MerkleProofVerifier;
+
+/**
+ * Restores a node from its backup; see {@link LedgerBackup#restore}. The data directory is built under a temporary name
+ * and then renamed.
+ *
+ * <p><b>Votes.</b> A restored voter has lost what it acknowledged after the backup. A cluster node therefore gets no
+ * Raft log and cannot vote until the leader has sent it the group configuration, like a node that lost its directory
+ * ({@code VoterLauncher}). The voters of a standalone node are all built from the same entries and start a new Raft log
+ * together, in a term later than any in the backup.
+ */
+final class BackupRestorer {
+
+    /** Small, because each leaf may hold a megabyte of a document. */
+    private static final int BATCH_SIZE = 32;
+
+    /** These files name witnesses whose keys are lost; a restored node has new ones. */
+    private static final Set<String> WITNESS_POLICY_FILES = Set.of("witnesses.policy", "sealing.policy");
+
+    private static final String SAVED_SUFFIX = ".before-restore";
+
+    private final BackupDirectory backup;
+    private final BackupDirectory.Manifest manifest;
+    private final SortedMap<String, byte[]> files;
+    private final LedgerNodeConfig config;
+    private final boolean standalone;
+
+    private BackupRestorer(BackupDirectory backup, LedgerNodeConfig config, boolean standalone) {
+        this.backup = backup;
+        this.manifest = backup.manifest()
+                .orElseThrow(() -> BackupDirectory.unusable(backup.root() + " holds no completed backup", null));
+        this.files = backup.files(manifest);
+        this.config = config;
+        this.standalone = standalone || !manifest.clustered();
+    }
+
+    static RestoreResult restore(Path directory, LedgerNodeConfig config, RestoreOptions options) {
+        BackupRestorer restorer = new BackupRestorer(new BackupDirectory(directory), config, options.standalone());
+        restorer.requireSigned(restorer.manifest.checkpoint(), "its checkpoint");
+        Optional<SubjectKeyTable> subjectKeys = options.subjectKeys().map(restorer::readSubjectKeys);
+        Optional<CheckpointNote> newer = options.newerCheckpoint().map(restorer::readNewerCheckpoint);
+        Path data = config.data().toAbsolutePath().normalize();
+        requireEmpty(data);
+        Path next = data.resolveSibling(data.getFileName() + ".restoring");
+        try {
+            RaftLogFiles.delete(next); // left over from an interrupted restore
+            VoterDirectory.createOwnerOnly(next);
+            OptionalLong lost = restorer.buildOrRemove(next, subjectKeys, newer);
+            Files.deleteIfExists(data);
+            Files.move(next, data);
+            return new RestoreResult(
+                    restorer.manifest.checkpoint().toCheckpoint(),
+                    restorer.manifest.voter(),
+                    !restorer.standalone,
+                    restorer.standalone && subjectKeys.isPresent(),
+                    lost);
+        } catch (IOException e) {
+            throw new LedgerException.Unavailable(
+                    "Nothing was restored: " + data + " cannot be created (" + e
+                            + "). Choose another directory; if this one is a mount point, use a subdirectory",
+                    e);
+        }
+    }
+
+    /** Builds the directory, and deletes it on failure because it may already contain keys. */
+    private OptionalLong buildOrRemove(
+            Path data, Optional<SubjectKeyTable> subjectKeys, Optional<CheckpointNote> newer) {
+        try {
+            return build(data, subjectKeys, newer);
+        } catch (RuntimeException e) {
+            RaftLogFiles.delete(data);
+            throw e;
+        }
+    }
+
+    private static void requireEmpty(Path data) {
+        try (Stream<Path> contents = Files.exists(data) ? Files.list(data) : Stream.empty()) {
+            if (contents.findAny().isPresent()) {
+                throw new LedgerException.Unavailable(
+                        "Nothing was restored: " + data
+                                + " is not empty. Choose a new directory; keep this one, as it may hold"
+                                + " what the backup lacks",
+                        null);
+            }
+        } catch (IOException e) {
+            throw new LedgerException.Unavailable("Nothing was restored: " + data + " cannot be used: " + e, e);
+        }
+    }
+
+    private void requireSigned(CheckpointNote checkpoint, String description) {
+        boolean signed = BackupDirectory.keys(files).anyMatch(checkpoint::isSignedBy);
+        if (!signed || !checkpoint.origin().equals(config.origin())) {
+            throw BackupDirectory.unusable(
+                    description + " belongs to the log " + checkpoint.origin()
+                            + (signed
+                                    ? ", and the settings name " + config.origin() + " (CHANCERY_ORIGIN)"
+                                    : ", but is not signed with the key in the backup: it is from another log, or was signed after the"
+                                            + " key was changed. In that case use a backup from that time"),
+                    null);
+        }
+    }
+
+    private CheckpointNote readNewerCheckpoint(Path file) {
+        try {
+            CheckpointNote newer = CheckpointNote.parse(Files.readString(file));
+            requireSigned(newer, file.toString());
+            return newer;
+        } catch (IOException | MalformedTextException e) {
+            throw new LedgerException.Unavailable("Nothing was restored: " + file + " is not a log checkpoint", e);
+        }
+    }
+
+    /** Reads the subject keys. An older file is rejected, as it could revive erased keys; a newer one is sufficient. */
+    private SubjectKeyTable readSubjectKeys(Path file) {
+        try {
+            BackupDirectory.SubjectKeysFile saved = BackupDirectory.SubjectKeysFile.decode(Files.readAllBytes(file));
+            if (!saved.log().equals(backup.firstRecord())) {
+                throw new LedgerException.Unavailable(
+                        "Nothing was restored: the subject keys in " + file + " belong to another log", null);
+            }
+            if (saved.size() >= manifest.checkpoint().head().size()) {
+                return saved.table();
+            }
+            throw new LedgerException.Unavailable(
+                    "Nothing was restored: the subject keys in " + file
+                            + " are older than the backup and could bring back erased data",
+                    null);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new LedgerException.Unavailable(
+                    "Nothing was restored: " + file + " is not a subject key backup file", e);
+        }
+    }
+
+    /** @return the number of entries the log had beyond the backup, if known */
+    private OptionalLong build(Path data, Optional<SubjectKeyTable> subjectKeys, Optional<CheckpointNote> newer) {
+        List<VoterDirectory> voters = standalone
+                ? IntStream.rangeClosed(1, config.ports().size())
+                        .mapToObj(number -> new VoterDirectory(data.resolve("voter-" + number)))
+                        .toList()
+                : List.of(new VoterDirectory(data.resolve(manifest.voter())));
+        voters.forEach(VoterDirectory::create);
+        CheckpointNote checkpoint = manifest.checkpoint();
+        long term = copyLeaves(
+                backup.store(),
+                checkpoint,
+                checkpoint.head().size(),
+                voters.stream().map(VoterDirectory::store).toList(),
+                newer);
+        copySideLedgers(voters);
+        writeFiles(data);
+        if (standalone) {
+            distributeKeys(data, voters);
+            initRaftTerm(term, new RaftMembership(config.origin(), List.of()).ledgerGroup(), voters);
+            subjectKeys.ifPresent(table -> voters.forEach(voter -> VoterDirectory.writeDurably(
+                    voter.subjectKeys(), table.copyForNewGroup().encode())));
+        }
+        return newer.stream()
+                .mapToLong(note -> Math.max(
+                        0, note.head().size() - manifest.checkpoint().head().size()))
+                .findFirst();
+    }
+
+    /**
+     * Copies leaf by leaf, so that each is rehashed.
+     *
+     * @param size number of the signed leaves to copy
+     * @return the term of the last leaf
+     */
+    private static long copyLeaves(
+            Path saved, CheckpointNote checkpoint, long size, List<Path> targets, Optional<CheckpointNote> newer) {
+        TreeHead head = checkpoint.head();
+        List<LogStore> stores = new ArrayList<>();
+        try (LogStore from = LogStore.open(saved)) {
+            targets.forEach(store -> stores.add(LogStore.open(store)));
+            long term = 0;
+            for (long next = 0; next < size; next += BATCH_SIZE) {
+                for (Leaf leaf : from.leaves(next, Math.min(size, next + BATCH_SIZE))) {
+                    stores.forEach(
+                            store -> store.appendCopy(leaf.id(), leaf.term(), leaf.publicPart(), leaf.privatePart()));
+                    term = leaf.term();
+                }
+            }
+            if (stores.stream().anyMatch(store -> store.size() != size || !isPrefix(store.head(), head, from))) {
+                throw BackupDirectory.unusable(
+                        "its entries do not match the tree that the log signed (" + head.size() + " entries, root "
+                                + head.root() + ")",
+                        null);
+            }
+            newer.filter(note -> note.head().size() <= head.size())
+                    .filter(note ->
+                            !from.root(note.head().size()).equals(note.head().root()))
+                    .ifPresent(note -> {
+                        throw BackupDirectory.unusable(
+                                "the given checkpoint shows that the log also signed a different history", null);
+                    });
+            return term;
+        } finally {
+            stores.forEach(LogStore::close);
+        }
+    }
+
+    private static boolean isPrefix(TreeHead part, TreeHead whole, LogStore store) {
+        if (part.size() >= whole.size() || store.size() < whole.size()) {
+            return part.equals(whole);
+        }
+        return part.size() == 0
+                || MerkleProofVerifier.verifyConsistency(
+                        part, whole, store.consistencyProof(part.size(), whole.size()));
+    }
+
+    /** Copies the side ledgers. Each is signed with the main ledger's keys under its own name. */
+    private void copySideLedgers(List<VoterDirectory> voters) {
+        files.tailMap(BackupDirectory.SIDES_PREFIX).forEach((path, bytes) -> {
+            if (!path.startsWith(BackupDirectory.SIDES_PREFIX)
+                    || path.endsWith(SideLedgerDirectory.SHARD_SUFFIX)
+                    || path.endsWith(BackupDirectory.CUT_SUFFIX)) {
+                return;
+            }
+            String name = path.substring(BackupDirectory.SIDES_PREFIX.length());
+            String log = new RaftMembership(config.origin(), List.of()).sideOrigin(name);
+            CheckpointNote checkpoint = parse(bytes, path);
+            if (!BackupDirectory.isSigned(files, checkpoint, log)) {
+                throw BackupDirectory.unusable(
+                        "the checkpoint of its ledger " + name + " is not signed by this log", null);
+            }
+            List<SideLedgerDirectory> sides = voters.stream()
+                    .map(voter -> new SideLedgerDirectory(voter, name))
+                    .toList();
+            sides.forEach(SideLedgerDirectory::create);
+            long term = copyLeaves(
+                    backup.sideStore(name),
+                    checkpoint,
+                    BackupDirectory.cut(files, name).orElse(checkpoint.head().size()),
+                    sides.stream().map(SideLedgerDirectory::store).toList(),
+                    Optional.empty());
+            Optional.ofNullable(files.get(path + SideLedgerDirectory.SHARD_SUFFIX))
+                    .ifPresent(mark -> {
+                        sides.forEach(side -> VoterDirectory.writeDurably(side.shardMarker(), mark));
+                        if (standalone) {
+                            bootstrapShard(term, name, voters);
+                        }
+                    });
+        });
+    }
+
+    /** Sets a shard's term, on which its engine relies, and its initial voters, which Raft needs once a term exists. */
+    private void bootstrapShard(long term, String shard, List<VoterDirectory> voters) {
+        initRaftTerm(term, new RaftMembership(config.origin(), List.of()).sideGroup(shard), voters);
+        List<String> initialVoters = voters.stream()
+                .map(voter -> voter.root().getFileName().toString())
+                .toList();
+        voters.forEach(voter -> new SideLedgerDirectory(voter, shard).markBootstrapping(initialVoters));
+    }
+
+    private static CheckpointNote parse(byte[] note, String name) {
+        try {
+            return CheckpointNote.parse(new String(note, StandardCharsets.UTF_8));
+        } catch (MalformedTextException e) {
+            throw BackupDirectory.unusable(name + " is not a checkpoint", e);
+        }
+    }
+
+    private void writeFiles(Path data) {
+        files.forEach((path, bytes) -> {
+            if (path.startsWith(BackupDirectory.SIDES_PREFIX)) {
+                return;
+            }
+            boolean voterFile = path.startsWith(manifest.voter() + "/");
+            if (standalone
+                    && (voterFile
+                            || path.equals(
+                                    ClusterFile.pathIn(data).getFileName().toString()))) {
+                return;
+            }
+            Path file = data.resolve(standalone && WITNESS_POLICY_FILES.contains(path) ? path + SAVED_SUFFIX : path);
+            VoterDirectory.createOwnerOnly(file.getParent());
+            VoterDirectory.writeDurably(file, bytes);
+        });
+    }
+
+    /** Copies the log keys unchanged and re-wraps the group keys, since each voter gets a new member key. */
+    private void distributeKeys(Path data, List<VoterDirectory> voters) {
+        VoterDirectory old = new VoterDirectory(data.resolve("backup"));
+        VoterDirectory.createOwnerOnly(old.root(), old.keys());
+        String prefix = manifest.voter() + "/keys/";
+        files.tailMap(prefix).forEach((path, bytes) -> {
+            if (path.startsWith(prefix)) {
+                VoterDirectory.writeDurably(old.keys().resolve(path.substring(prefix.length())), bytes);
+            }
+        });
+        GroupKeyRing group = GroupKeyRing.distribute(
+                List.of(new GroupKeyRing.Member(
+                        manifest.voter(), old, MemberKey.loadOrCreate(old.memberKey(), manifest.voter()))),
+                true);
+        for (VoterDirectory voter : voters) {
+            String id = voter.root().getFileName().toString();
+            VoterDirectory.writeDurably(
+                    voter.groupKeys(),
+                    group.fileFor(
+                            id, MemberKey.loadOrCreate(voter.memberKey(), id).certificate()));
+            files.tailMap(prefix + "log").forEach((path, bytes) -> {
+                if (path.startsWith(prefix + "log")) {
+                    VoterDirectory.writeDurably(voter.keys().resolve(path.substring(prefix.length())), bytes);
+                }
+            });
+        }
+        RaftLogFiles.delete(old.root());
+    }
+
+    /** Stores the last term, so that the next leader uses a later one and no term repeats in the log. */
+    private static void initRaftTerm(long term, RaftGroupId group, List<VoterDirectory> voters) {
+        for (VoterDirectory voter : voters) {
+            Path current = new RaftGroupStorage(voter, group).logDirectory();
+            VoterDirectory.createOwnerOnly(current.getParent(), current);
+            VoterDirectory.writeDurably(
+                    RaftLogFiles.voteFile(current),
+                    ("term=" + term + "\nvotedFor=\n").getBytes(StandardCharsets.US_ASCII));
+        }
+    }
+}

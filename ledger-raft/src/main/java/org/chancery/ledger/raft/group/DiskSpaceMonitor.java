@@ -1,0 +1,88 @@
+package org.chancery.ledger.raft.group;
+
+import java.util.concurrent.TimeUnit;
+import org.chancery.ledger.DiskSpace;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.raft.voter.VoterSlot;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Protects a cluster voter from a full disk. Below the minimum, the voter transfers leadership and continues as a
+ * follower. When space is nearly exhausted, it is stopped cleanly before a log write can fail, and restarted once there
+ * is space. It still has everything it acknowledged, so it can vote at once and catch up. The others continue if they
+ * are a majority; a leader that could not transfer leadership keeps running, since it records nothing.
+ */
+final class DiskSpaceMonitor implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
+    private static final long POLL_INTERVAL_MILLIS = 500;
+
+    private final DiskSpace disk;
+    private final VoterSlot slot;
+    private final LocalVoterGroup group;
+    private final Thread thread =
+            Thread.ofPlatform().daemon().name("disk-watch").unstarted(this::run);
+    private boolean suspended;
+    private volatile boolean closed;
+
+    /** @param group stops and starts the voter */
+    DiskSpaceMonitor(DiskSpace disk, VoterSlot slot, LocalVoterGroup group) {
+        this.disk = disk;
+        this.slot = slot;
+        this.group = group;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    private void run() {
+        while (!closed) {
+            try {
+                check();
+            } catch (RuntimeException e) { // retry after any failure
+                LOG.warn("Could not suspend or resume {} after a change in disk space; retrying", slot.id(), e);
+            }
+            try {
+                TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+    }
+
+    /** Synchronised so that no check is in progress when {@link #close} returns. */
+    private synchronized void check() {
+        if (closed) {
+            return;
+        }
+        boolean hasSpace = !disk.isLow();
+        slot.rpc().setDiskAvailable(hasSpace);
+        if (suspended && hasSpace) {
+            group.start(slot.id());
+            suspended = false;
+            LOG.info("{} has resumed: its disk has space again", slot.id());
+        } else if (!suspended && disk.isExhausted() && !isLeader()) {
+            suspended = true;
+            LOG.error("{} is suspended until its disk has space: {}. Nothing is lost", slot.id(), disk.describe());
+            slot.markFailed(new LedgerException.Unavailable(
+                    slot.id() + " is suspended until its disk has space: " + disk.describe(), null));
+            group.stop(slot.id());
+        }
+    }
+
+    private boolean isLeader() {
+        return slot.running()
+                .filter(running -> running.voter().ledger().getInfo().isLeader())
+                .isPresent();
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        thread.interrupt();
+    }
+}

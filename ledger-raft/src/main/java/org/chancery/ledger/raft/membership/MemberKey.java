@@ -1,0 +1,244 @@
+package org.chancery.ledger.raft.membership;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.security.MessageDigest;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.security.Signature;
+import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Date;
+import java.util.HexFormat;
+import java.util.UUID;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
+import org.bouncycastle.crypto.InvalidCipherTextException;
+import org.bouncycastle.crypto.hpke.HPKE;
+import org.bouncycastle.crypto.hpke.HPKEContextWithEncapsulation;
+import org.bouncycastle.crypto.params.AsymmetricKeyParameter;
+import org.bouncycastle.crypto.util.PrivateKeyFactory;
+import org.bouncycastle.crypto.util.PublicKeyFactory;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.raft.storage.VoterDirectory;
+
+/**
+ * A member's P-256 key pair. It authenticates the member to its peers ({@code MemberTls}) and wraps group keys for it:
+ * HPKE (RFC 9180) in base mode, DHKEM(P-256, HKDF-SHA256), HKDF-SHA256, AES-256-GCM.
+ *
+ * <p>The key is stored in a PKCS#12 file and its password in {@code <file>.password}, both owner-only. The password
+ * protects against a leak of the key file alone, not against access to the whole directory.
+ */
+public final class MemberKey {
+
+    private static final String ALIAS = "member";
+    private static final int CERTIFICATE_DAYS = 36_500;
+
+    private final AsymmetricCipherKeyPair pair;
+    private final KeyStore store;
+    private final char[] password;
+
+    private MemberKey(AsymmetricCipherKeyPair pair, KeyStore store, char[] password) {
+        this.pair = pair;
+        this.store = store;
+        this.password = password;
+    }
+
+    /** Reads the key, or creates it. */
+    public static MemberKey loadOrCreate(Path file, String member) {
+        Path passwordFile = passwordOf(file);
+        try {
+            if (VoterDirectory.read(file).isEmpty()) {
+                String password = UUID.randomUUID() + "-" + UUID.randomUUID();
+                // The password first: a key whose password is missing would be lost.
+                VoterDirectory.writeDurably(passwordFile, password.getBytes(StandardCharsets.US_ASCII));
+                VoterDirectory.writeDurably(file, create(member, password.toCharArray()));
+            }
+            byte[] password = VoterDirectory.read(passwordFile)
+                    .orElseThrow(() -> new IOException("its password " + passwordFile + " is missing"));
+            return read(
+                    VoterDirectory.read(file).orElseThrow(),
+                    new String(password, StandardCharsets.US_ASCII).strip().toCharArray());
+        } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
+            throw new LedgerException.Unavailable("Member key " + file + " cannot be used: " + e, e);
+        }
+    }
+
+    /** Replaces a lost or compromised key. The member can no longer unwrap anything wrapped for the old one. */
+    public static MemberKey replace(Path file, String member) {
+        try {
+            Files.deleteIfExists(file); // first: after a crash the member has no key and gets a new one
+        } catch (IOException e) {
+            throw new LedgerException.Unavailable("Member key " + file + " cannot be replaced: " + e, e);
+        }
+        return loadOrCreate(file, member);
+    }
+
+    /** Copies a key over another. Can be repeated if interrupted. */
+    public static void copy(Path from, Path to) throws IOException {
+        // Password first: it invalidates the old key, and the new one is still at its source.
+        VoterDirectory.writeDurably(passwordOf(to), Files.readAllBytes(passwordOf(from)));
+        VoterDirectory.writeDurably(to, Files.readAllBytes(from));
+    }
+
+    /** Deletes a key file and its password file. */
+    public static void delete(Path file) throws IOException {
+        Files.deleteIfExists(file);
+        Files.deleteIfExists(passwordOf(file));
+    }
+
+    private static Path passwordOf(Path file) {
+        return file.resolveSibling(file.getFileName() + ".password");
+    }
+
+    /** Encrypts for this member: the encapsulated key followed by the ciphertext. */
+    public static byte[] wrap(byte[] publicKey, byte[] info, byte[] secret) {
+        try {
+            HPKEContextWithEncapsulation context = hpke().setupBaseS(hpke().deserializePublicKey(publicKey), info);
+            byte[] ciphertext = context.seal(new byte[0], secret);
+            byte[] encapsulation = context.getEncapsulation();
+            byte[] wrapped = Arrays.copyOf(encapsulation, encapsulation.length + ciphertext.length);
+            System.arraycopy(ciphertext, 0, wrapped, encapsulation.length, ciphertext.length);
+            return wrapped;
+        } catch (InvalidCipherTextException e) {
+            throw new IllegalStateException("HPKE encryption failed", e);
+        }
+    }
+
+    /** @throws LedgerException.Unreadable if it was not wrapped for this member and this purpose */
+    public byte[] unwrap(byte[] wrapped, byte[] info) {
+        int split = hpke().getEncSize();
+        try {
+            if (wrapped.length <= split) {
+                throw new LedgerException.Unreadable("A wrapped key is too short", null);
+            }
+            return hpke().setupBaseR(Arrays.copyOf(wrapped, split), pair, info)
+                    .open(new byte[0], Arrays.copyOfRange(wrapped, split, wrapped.length));
+        } catch (InvalidCipherTextException | IllegalArgumentException e) {
+            throw new LedgerException.Unreadable("A group key is not wrapped for this member", e);
+        }
+    }
+
+    /** Uncompressed point, RFC 9180 §7.1.1. */
+    public byte[] publicKey() {
+        return hpke().serializePublicKey(pair.getPublic());
+    }
+
+    /** Returns another member's public key from its certificate, as an uncompressed point. */
+    public static byte[] publicKey(X509Certificate member) {
+        try {
+            return hpke().serializePublicKey(PublicKeyFactory.createKey(
+                    SubjectPublicKeyInfo.getInstance(member.getPublicKey().getEncoded())));
+        } catch (IOException | RuntimeException e) {
+            throw new LedgerException.Unreadable("A member's certificate has no P-256 key", e);
+        }
+    }
+
+    /** Signs the text (ECDSA with SHA-256, DER in Base64); verifiable with the certificate. */
+    String sign(byte[] text) {
+        try {
+            Signature signer = Signature.getInstance("SHA256withECDSA");
+            signer.initSign((PrivateKey) store.getKey(ALIAS, password));
+            signer.update(text);
+            return Base64.getEncoder().encodeToString(signer.sign());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("a loaded key store cannot be used", e);
+        }
+    }
+
+    /** Returns the key's name in the ledger: the first 16 hex digits of its SHA-256. */
+    public String name() {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(publicKey());
+            return HexFormat.of().formatHex(hash, 0, Long.BYTES);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    /** Returns the certificate that identifies this member to its peers. */
+    public X509Certificate certificate() {
+        try {
+            return (X509Certificate) store.getCertificate(ALIAS);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("a loaded key store cannot be read", e);
+        }
+    }
+
+    /** Returns a TLS key manager that presents this key. */
+    public KeyManager keyManager() {
+        try {
+            KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            factory.init(store, password);
+            return factory.getKeyManagers()[0];
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("a loaded key store cannot be read", e);
+        }
+    }
+
+    private static HPKE hpke() {
+        return new HPKE(HPKE.mode_base, HPKE.kem_P256_SHA256, HPKE.kdf_HKDF_SHA256, HPKE.aead_AES_GCM256);
+    }
+
+    private static byte[] create(String member, char[] password)
+            throws GeneralSecurityException, OperatorCreationException, IOException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(new ECGenParameterSpec("secp256r1"));
+        KeyPair generated = generator.generateKeyPair();
+        KeyStore keys = KeyStore.getInstance("PKCS12");
+        keys.load(null, password);
+        keys.setKeyEntry(
+                ALIAS, generated.getPrivate(), password, new X509Certificate[] {selfSigned(generated, member)});
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        keys.store(out, password);
+        return out.toByteArray();
+    }
+
+    private static X509Certificate selfSigned(KeyPair keys, String member)
+            throws OperatorCreationException, GeneralSecurityException {
+        X500Principal name = new X500Principal("CN=" + member);
+        Instant now = Instant.now();
+        JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
+                name,
+                new BigInteger(64, new SecureRandom()),
+                Date.from(now),
+                Date.from(now.plus(CERTIFICATE_DAYS, ChronoUnit.DAYS)),
+                name,
+                keys.getPublic());
+        return new JcaX509CertificateConverter()
+                .getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
+    }
+
+    private static MemberKey read(byte[] file, char[] password) throws GeneralSecurityException, IOException {
+        KeyStore keys = KeyStore.getInstance("PKCS12");
+        keys.load(new ByteArrayInputStream(file), password);
+        PrivateKey secret = (ECPrivateKey) keys.getKey(ALIAS, password);
+        AsymmetricKeyParameter publicKey = PublicKeyFactory.createKey(SubjectPublicKeyInfo.getInstance(
+                keys.getCertificate(ALIAS).getPublicKey().getEncoded()));
+        return new MemberKey(
+                new AsymmetricCipherKeyPair(publicKey, PrivateKeyFactory.createKey(secret.getEncoded())),
+                keys,
+                password);
+    }
+}

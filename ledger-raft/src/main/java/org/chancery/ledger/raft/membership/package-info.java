@@ -1,0 +1,2 @@
+/** The node list, member keys and addresses, and the rules for changing the list. */
+package org.chancery.ledger.raft.membership;

@@ -1,0 +1,65 @@
+package org.chancery.ledger.raft.storage;
+
+import java.io.IOException;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.LifeCycle;
+
+/**
+ * A state machine that persists its own state together with the applied Raft index. That state is its snapshot: taking
+ * one syncs it to disk, after which Raft may purge its log up to that index.
+ */
+public abstract class DurableStateMachine extends BaseStateMachine {
+
+    private volatile TermIndex durable;
+
+    /** Makes Raft resume after this entry, which the persisted state includes. */
+    protected final void startAfter(TermIndex onDisk) {
+        durable = onDisk;
+        setLastAppliedTermIndex(onDisk);
+    }
+
+    /**
+     * Records that this entry is durable, unless a concurrent copy from a peer has already gone further.
+     *
+     * @return the result for {@link #takeSnapshot}, capped because a just-completed copy is ahead of Raft's applied
+     *     index
+     */
+    protected final synchronized long markDurable(TermIndex onDisk) {
+        if (onDisk.getIndex() > durable.getIndex()) {
+            durable = onDisk;
+        }
+        return Math.min(onDisk.getIndex(), getLastAppliedTermIndex().getIndex());
+    }
+
+    protected final TermIndex durable() {
+        return durable;
+    }
+
+    @Override
+    public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
+        getLifeCycle().startAndTransition(() -> super.initialize(server, groupId, storage), IOException.class);
+    }
+
+    @Override
+    public final void pause() {
+        getLifeCycle().transition(LifeCycle.State.PAUSING);
+        getLifeCycle().transition(LifeCycle.State.PAUSED);
+    }
+
+    @Override
+    public final void reinitialize() {
+        getLifeCycle().startAndTransition(() -> setLastAppliedTermIndex(durable));
+    }
+
+    @Override
+    public final SnapshotInfo getLatestSnapshot() {
+        TermIndex position = durable;
+        return position.getIndex() == RaftLog.INVALID_LOG_INDEX ? null : new AppliedSnapshotInfo(position);
+    }
+}

@@ -1,0 +1,173 @@
+package org.chancery.ledger.raft.storage;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.SizeInBytes;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Inspects and maintains the files in a group's Raft storage directory. */
+public final class RaftLogFiles {
+
+    /** Room for the longest entry and its framing. Ratis allocates one such buffer per group and voter. */
+    public static final long MAX_ENTRY_BYTES = Ledger.MAX_PRIVATE_BYTES + Ledger.MAX_PUBLIC_BYTES + 64 * 1024L;
+
+    /** {@code log_FIRST-LAST} is closed, {@code log_inprogress_FIRST} is being written. */
+    private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-(\\d+))?");
+
+    private static final String CONFIGURATION_FILE = "raft-meta.conf";
+
+    private static final Logger LOG = LoggerFactory.getLogger(RaftLogFiles.class);
+
+    private RaftLogFiles() {}
+
+    /** Index of the first entry that is on disk in {@code <group>/current}; empty if there is no segment. */
+    public static Optional<Long> firstIndex(Path current) {
+        if (!Files.isDirectory(current)) {
+            return Optional.empty();
+        }
+        try (Stream<Path> files = Files.list(current)) {
+            return files.map(file -> SEGMENT.matcher(file.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .map(name -> Long.parseLong(name.group(1)))
+                    .min(Comparator.naturalOrder());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Deletes the segments of a log that ends before the applied index, since Raft cannot load a log with a gap. A
+     * crash can cause this: an entry is committed once a majority has it on disk, which need not include this voter.
+     *
+     * @param applied Raft index of the last entry in the voter's durable state
+     * @throws LedgerException.Unavailable if the log is damaged; its end is then unknown and it is left untouched
+     */
+    static void dropIfBehind(Path current, long applied) {
+        if (!Files.isDirectory(current)) {
+            return;
+        }
+        try (Stream<Path> files = Files.list(current)) {
+            List<LogSegmentPath> segments = files.map(LogSegmentPath::matchLogSegment)
+                    .filter(Objects::nonNull)
+                    .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
+                    .toList();
+            if (segments.isEmpty() || lastIndex(segments) >= applied) {
+                return;
+            }
+            LOG.info("The Raft log in {} ends before applied entry {}: starting a new log", current, applied);
+            for (LogSegmentPath segment : segments) {
+                Files.delete(segment.getPath());
+            }
+        } catch (IOException | RuntimeException e) {
+            throw new LedgerException.Unavailable(
+                    "The Raft log in " + current + " cannot be read: " + e + ". " + remedy(current), e);
+        }
+    }
+
+    /** Returns the operator instructions for an unusable Raft log. */
+    public static String remedy(Path current) {
+        return "Nothing was changed. If the other voters are healthy, move the directory " + current.getParent()
+                + " away and restart: its content is fetched from them.";
+    }
+
+    /**
+     * Returns the last entry's index; an open segment may be empty. {@link RaftSegmentRepair} has already removed a
+     * torn tail.
+     */
+    private static long lastIndex(List<LogSegmentPath> segments) throws IOException {
+        AtomicLong last = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
+        for (LogSegmentPath segment : segments.subList(Math.max(0, segments.size() - 2), segments.size())) {
+            LogSegment.readSegmentFile(
+                    segment.getPath().toFile(),
+                    segment.getStartEnd(),
+                    SizeInBytes.valueOf(MAX_ENTRY_BYTES),
+                    CorruptionPolicy.EXCEPTION,
+                    null,
+                    entry -> last.set(entry.getIndex()));
+            long expectedLast = lastIndexInName(segment.getPath());
+            if (expectedLast > last.get()) {
+                throw new IOException(segment.getPath() + " ends with entry " + last + " instead of " + expectedLast);
+            }
+        }
+        return last.get();
+    }
+
+    /** The last entry of a closed segment; -1 for an open one. */
+    private static long lastIndexInName(Path segment) {
+        Matcher name = SEGMENT.matcher(segment.getFileName().toString());
+        return name.matches() && name.group(2) != null ? Long.parseLong(name.group(2)) : RaftLog.INVALID_LOG_INDEX;
+    }
+
+    /** Returns whether the term and vote are stored. Without them a voter could vote twice in a term. */
+    static boolean hasVoteRecord(Path current) {
+        return Files.exists(voteFile(current));
+    }
+
+    /** Returns Raft's file with the lines {@code term=} and {@code votedFor=}. */
+    public static Path voteFile(Path current) {
+        return current.resolve("raft-meta");
+    }
+
+    /** Reads the voters of the last stored configuration before Raft starts; empty if there is none. */
+    public static Set<String> readVoters(Path current) {
+        Path file = current.resolve(CONFIGURATION_FILE);
+        if (!Files.exists(file)) {
+            return Set.of();
+        }
+        try {
+            return LogEntryProto.parseFrom(Files.readAllBytes(file)).getConfigurationEntry().getPeersList().stream()
+                    .map(peer -> peer.getId().toStringUtf8())
+                    .collect(Collectors.toSet());
+        } catch (IOException e) {
+            throw new LedgerException.Unavailable(file + " cannot be read: " + e + ". " + remedy(current), e);
+        }
+    }
+
+    /** Stores these peers as the initial configuration, as the first leader would in its first entry. */
+    static void writeVoters(Path current, List<RaftPeer> peers) {
+        VoterDirectory.writeDurably(
+                current.resolve(CONFIGURATION_FILE),
+                LogEntryProto.newBuilder()
+                        .setConfigurationEntry(
+                                RaftConfigurationProto.newBuilder().addAllPeers(ProtoUtils.toRaftPeerProtos(peers)))
+                        .build()
+                        .toByteArray());
+    }
+
+    /** Deletes a group's directory. */
+    public static void delete(Path group) {
+        if (!Files.exists(group)) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(group)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package org.chancery.ledger.raft.subjectkeys;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.raft.storage.DurableStateMachine;
+import org.chancery.ledger.raft.storage.RaftLogFiles;
+import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.transport.LeafTransfer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One voter's subject keys: an in-memory table, its snapshot file and the Raft log since the snapshot.
+ *
+ * <p><b>Erasure.</b> A key exists in at most three places: the table, the file and earlier Raft log entries. Applying
+ * an erasure removes it from the table. The following {@link SubjectKeyChange.RollSegment} closes the segment that may
+ * contain it, and makes this member rewrite the file and purge closed segments. An offline member does the same when it
+ * applies the roll or copies the leader's table. A new term also closes the segment, so the next election cleans up
+ * after a crash between erasure and roll.
+ */
+public final class SubjectKeyStateMachine extends DurableStateMachine {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SubjectKeyStateMachine.class);
+    private static final long SNAPSHOT_TIMEOUT_MILLIS = 10_000;
+
+    private final Path file;
+    private final SubjectKeyTable table;
+    private final SubjectKeyTransfer transfer;
+    private final LeafTransfer.Source peers;
+    private volatile boolean copying;
+    /** Set if the file could not be rewritten; the next change retries. */
+    private volatile boolean snapshotPending;
+
+    private volatile Path logDirectory = Path.of("");
+
+    public SubjectKeyStateMachine(VoterDirectory directory, LeafTransfer.Source peers) {
+        this.file = directory.subjectKeys();
+        this.table = read(file);
+        this.transfer = new SubjectKeyTransfer(table);
+        this.peers = peers;
+        startAfter(table.applied());
+    }
+
+    /** Returns the last Raft entry included in the snapshot file. */
+    public static TermIndex applied(VoterDirectory directory) {
+        return read(directory.subjectKeys()).applied();
+    }
+
+    private static SubjectKeyTable read(Path file) {
+        Optional<byte[]> bytes = VoterDirectory.read(file);
+        try {
+            return bytes.map(SubjectKeyTable::decode).orElseGet(SubjectKeyTable::new);
+        } catch (IllegalArgumentException e) {
+            throw new LedgerException.DamagedStore(
+                    file.toString(),
+                    0,
+                    e.getMessage(),
+                    "Nothing was changed; this voter will not use it. If the other voters are healthy, move this file away"
+                            + " and restart: the voter copies the subject key table from them. Then destroy the"
+                            + " file: a later erasure does not reach the keys in it");
+        }
+    }
+
+    /** Returns whether this voter knows that its group has committed anything. */
+    public static boolean isInitialized(VoterDirectory directory) {
+        return Files.exists(directory.subjectKeys());
+    }
+
+    public SubjectKeyTable table() {
+        return table;
+    }
+
+    @Override
+    public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
+        logDirectory = storage.getStorageDir().getCurrentDir().toPath();
+        super.initialize(server, groupId, storage);
+    }
+
+    /** @throws IOException e.g. if the disk is full; Raft keeps its log until a later snapshot succeeds */
+    @Override
+    public synchronized long takeSnapshot() throws IOException {
+        byte[] bytes = table.encode();
+        try {
+            VoterDirectory.writeDurably(file, bytes);
+            snapshotPending = false;
+        } catch (UncheckedIOException e) {
+            snapshotPending = true;
+            throw e.getCause();
+        }
+        return markDurable(SubjectKeyTable.applied(bytes));
+    }
+
+    @Override
+    public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        LogEntryProto entry = transaction.getLogEntry();
+        SubjectKeyChange change =
+                SubjectKeyChange.decode(entry.getStateMachineLogEntry().getLogData());
+        table.apply(change, TermIndex.valueOf(entry.getTerm(), entry.getIndex()));
+        updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+        if (change instanceof SubjectKeyChange.Erase) {
+            transfer.wipe();
+        }
+        if (change instanceof SubjectKeyChange.RollSegment || snapshotPending) {
+            rewriteAndPurge();
+        }
+        return CompletableFuture.completedFuture(Message.EMPTY);
+    }
+
+    @Override
+    public void notifyTermIndexUpdated(long term, long index) {
+        table.applied(TermIndex.valueOf(term, index));
+        super.notifyTermIndexUpdated(term, index);
+    }
+
+    /** Does not advance the applied index: a snapshot notification carries a configuration that is far ahead. */
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
+        // Copying the leader's table writes the file and drops the whole log anyway.
+        if (!copying) {
+            rewriteAndPurge();
+        }
+    }
+
+    /** Forces a snapshot on the apply thread, regardless of the usual interval. */
+    private void rewriteAndPurge() {
+        RaftServer server = getServer().join();
+        server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(
+                        ClientId.randomId(), server.getId(), getGroupId(), 1, SNAPSHOT_TIMEOUT_MILLIS, 1))
+                .whenComplete((reply, failure) -> {
+                    if (failure != null || !reply.isSuccess()) {
+                        // Usually a shutdown; the next election triggers it again.
+                        LOG.info(
+                                "{} will rewrite its subject keys later: {} {}",
+                                server.getId(),
+                                reply,
+                                String.valueOf(failure));
+                    }
+                });
+    }
+
+    /**
+     * Handles three requests: an empty read barrier, a table chunk (see {@link SubjectKeyTransfer}), or a check that
+     * everything up to an index (8 bytes) has been purged.
+     */
+    @Override
+    public CompletableFuture<Message> query(Message request) {
+        ByteBuffer payload = request.getContent().asReadOnlyByteBuffer();
+        return CompletableFuture.completedFuture(
+                switch (payload.remaining()) {
+                    case 0 -> Message.EMPTY;
+                    case SubjectKeyTransfer.REQUEST_BYTES -> Message.valueOf(transfer.handle(payload));
+                    default ->
+                        Message.valueOf(ByteString.copyFrom(new byte[] {(byte) (isPurgedUpTo(payload) ? 1 : 0)}));
+                });
+    }
+
+    private boolean isPurgedUpTo(ByteBuffer index) {
+        long erasure = index.getLong();
+        return durable().getIndex() >= erasure
+                && RaftLogFiles.firstIndex(logDirectory)
+                        .filter(first -> first <= erasure)
+                        .isEmpty();
+    }
+
+    @Override
+    public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex firstAvailable) {
+        ByteString leader = role.getFollowerInfo().getLeaderInfo().getId().getId();
+        peers.registerLeader(role.getFollowerInfo().getLeaderInfo().getId());
+        CompletableFuture<TermIndex> done = new CompletableFuture<>();
+        copying = true;
+        Thread.ofPlatform().daemon().name("person-keys-copy").start(() -> {
+            try {
+                table.replaceWith(SubjectKeyTransfer.fetch(peers, leader));
+                transfer.wipe();
+                takeSnapshot();
+                done.complete(durable());
+            } catch (IOException | RuntimeException e) {
+                LOG.warn("Could not copy the subject key table; retrying: {}", e.toString());
+                LockSupport.parkNanos(LeafTransfer.RETRY_DELAY_NANOS);
+                done.completeExceptionally(e);
+            } finally {
+                copying = false;
+            }
+        });
+        return done;
+    }
+}

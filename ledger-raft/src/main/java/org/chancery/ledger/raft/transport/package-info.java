@@ -1,0 +1,2 @@
+/** Connections between members: mutual TLS, request framing, and the transfer of leaves and files. */
+package org.chancery.ledger.raft.transport;

@@ -1,0 +1,14 @@
+package org.chancery.ledger.raft.voter;
+
+import org.chancery.ledger.ClusterMembership;
+import org.chancery.ledger.raft.consensus.LogObserver;
+
+/** A cluster node's log observer, which also reports the membership that results from the log. */
+public interface MembershipObserver extends LogObserver {
+
+    /** Returns this node's view of the membership. */
+    ClusterMembership nodes();
+
+    /** Returns whether a member should lead only when no other can. */
+    boolean isStandby(String member);
+}

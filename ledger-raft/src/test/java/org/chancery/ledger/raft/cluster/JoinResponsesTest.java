@@ -1,0 +1,68 @@
+package org.chancery.ledger.raft.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Tests which members' responses a joining node trusts. */
+class JoinResponsesTest {
+
+    private static final Map<String, byte[]> GENUINE = files("[\"admin\"]");
+    private static final Map<String, byte[]> FORGED = files("[\"admin\",\"mallory\"]");
+
+    private static Map<String, byte[]> files(String accounts) {
+        return Map.of("accounts.json", accounts.getBytes(StandardCharsets.UTF_8), "cluster", new byte[] {1});
+    }
+
+    private static JoinResponses responses(Map<String, Map<String, byte[]>> answers) {
+        return new JoinResponses(answers, JoinRequestHandler::isCritical);
+    }
+
+    @Test
+    void singleMemberCannotAddAnAdministrator() {
+        assertThat(responses(Map.of("voter-1", FORGED)).agreedFiles(3)).isEmpty();
+        assertThat(responses(Map.of("voter-1", FORGED, "voter-2", GENUINE)).agreedFiles(3))
+                .isEmpty();
+        JoinResponses majority =
+                responses(Map.of("voter-1", FORGED, "voter-2", GENUINE, "voter-3", files("[\"admin\"]")));
+        assertThat(majority.agreedFiles(3).orElseThrow().get("accounts.json")).isEqualTo(GENUINE.get("accounts.json"));
+        assertThat(majority.describeDifferences()).isEqualTo("accounts.json (voter-1 / voter-2, voter-3)");
+    }
+
+    @Test
+    void fileHeldByOnlyOneMemberCountsAsADifference() {
+        Map<String, byte[]> more = new TreeMap<>(GENUINE);
+        more.put("sealing.policy", new byte[] {1});
+        JoinResponses responses = responses(Map.of("voter-1", more, "voter-2", GENUINE));
+        assertThat(responses.agreedFiles(2)).isEmpty();
+        assertThat(responses.describeDifferences()).isEqualTo("sealing.policy (voter-1 / voter-2)");
+    }
+
+    @Test
+    void singleMemberCannotSupplyOtherFiles() {
+        Map<String, byte[]> more = new TreeMap<>(GENUINE);
+        more.put("node.token", new byte[] {1});
+        more.put("voter-4/keys/next.p12", new byte[] {1});
+        Map<String, Map<String, byte[]>> answers =
+                new TreeMap<>(Map.of("voter-1", more, "voter-2", files("[\"admin\"]")));
+        assertThat(responses(answers).agreedFiles(2).orElseThrow()).containsOnlyKeys("accounts.json", "cluster");
+    }
+
+    @Test
+    void singleMemberCannotSupplyALogKey() {
+        Map<String, byte[]> forged = Map.of("log.vkey", new byte[] {1});
+        Map<String, byte[]> genuine = Map.of("log.vkey", new byte[] {2});
+        assertThat(responses(Map.of("voter-1", forged, "voter-2", genuine)).agreedFiles(3))
+                .isEmpty();
+    }
+
+    @Test
+    void renewingNodeTrustsItsOnlyPeer() {
+        assertThat(responses(Map.of("voter-1", GENUINE)).agreedFiles(1).orElseThrow())
+                .containsAllEntriesOf(GENUINE);
+        assertThat(responses(Map.of()).agreedFiles(1)).isEmpty();
+    }
+}
