@@ -55,22 +55,9 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <!-- SMTP for notices (ADR 0037); Apache-2.0, as the next -->
-      <groupId>commons-net</groupId>
-      <artifactId>commons-net</artifactId>
-      <version>3.12.0</version>
-    </dependency>
-    <dependency>
-      <!-- named, or Commons Net's older one would win -->
-      <groupId>commons-io</groupId>
-      <artifactId>commons-io</artifactId>
-      <version>2.21.0</version>
-    </dependency>
-    <dependency>
-      <!-- another hand's parser of our mail; EPL-2.0, so never in the product -->
+      <!-- Sends notifications (ADR 0037); EPL-2.0, as an unmodified jar -->
       <groupId>org.eclipse.angus</groupId>
       <artifactId>angus-mail</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <!-- another hand's mail server; Apache-2.0 -->

@@ -1,33 +1,30 @@
 package org.chancery.console.notifications;
 
-import java.io.IOException;
-import java.io.Writer;
-import java.net.Inet6Address;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.io.OutputStream;
+import java.io.UnsupportedEncodingException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
+import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
-import org.apache.commons.io.IOUtils;
-import org.apache.commons.net.smtp.AuthenticatingSMTPClient;
-import org.apache.commons.net.smtp.SMTPReply;
+import java.util.regex.Pattern;
 import org.chancery.console.notifications.SmtpProperties.Security;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.NotificationChannel;
 import org.chancery.engine.NotificationService;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 
 /** Sends notifications as plain-text e-mail over SMTP (RFC 5321), with one connection each. Thread-safe. */
 public final class MailChannel implements NotificationChannel {
@@ -39,17 +36,53 @@ public final class MailChannel implements NotificationChannel {
     /** RFC 4954. Many servers send this only in reply to the recipient, although the recipient is not at fault. */
     private static final int AUTH_REQUIRED = 530;
 
+    private static final String CHARSET = "UTF-8";
+    private static final String ATOM = "[\\w!#$%&'*+/=?^`{|}~-]+";
+    private static final String DOT_ATOM = ATOM + "(?:\\." + ATOM + ")*";
+    private static final Pattern MAILBOX = Pattern.compile(DOT_ATOM + "@[A-Za-z0-9-]+(?:\\.[A-Za-z0-9-]+)*");
+
+    /** RFC 5321, 4.5.3.1.3. */
+    private static final int MAX_ADDRESS_LENGTH = 254;
+
     private final SmtpProperties settings;
     private final NotificationFormatter formatter;
-    private final MailMessageWriter writer;
+    private final Session session;
+    private final InternetAddress sender;
     private final Optional<String> password;
 
     /** Does not contact the server. */
     public MailChannel(SmtpProperties settings, NotificationFormatter formatter) {
         this.settings = settings;
         this.formatter = formatter;
-        this.writer = new MailMessageWriter(settings.from());
+        this.session = createSession(settings);
+        this.sender = parseSender(settings.from());
         this.password = settings.readPassword();
+    }
+
+    private static Session createSession(SmtpProperties settings) {
+        Properties smtp = new Properties();
+        for (String timeout : List.of("connectiontimeout", "timeout", "writetimeout")) {
+            smtp.put("mail.smtp." + timeout, Math.toIntExact(settings.timeout().toMillis()));
+        }
+        smtp.put("mail.smtp.ssl.enable", settings.security() == Security.TLS);
+        smtp.put("mail.smtp.starttls.required", settings.security() == Security.STARTTLS);
+        smtp.put("mail.smtp.ssl.checkserveridentity", true);
+        smtp.put("mail.smtp.auth.mechanisms", "LOGIN PLAIN");
+        smtp.put("mail.smtp.quitwait", false);
+        return Session.getInstance(smtp);
+    }
+
+    /** @param from an address, or a name and an address in angle brackets */
+    private static InternetAddress parseSender(String from) {
+        try {
+            InternetAddress parsed = new InternetAddress(from.strip());
+            if (!isMailbox(parsed.getAddress())) {
+                throw new AddressException("not a mailbox");
+            }
+            return new InternetAddress(parsed.getAddress(), parsed.getPersonal(), CHARSET); // encodes the name
+        } catch (AddressException | UnsupportedEncodingException e) {
+            throw new IllegalArgumentException("chancery.mail.from is not a valid address: " + from, e);
+        }
     }
 
     @Override
@@ -57,14 +90,20 @@ public final class MailChannel implements NotificationChannel {
         return NAME;
     }
 
+    /** Accepts exactly one mailbox whose domain has a dot, with no display name, list or line break. */
     @Override
     public boolean accepts(String address) {
-        return MailMessageWriter.isValidRecipient(address);
+        return isMailbox(address) && address.lastIndexOf('.') > address.indexOf('@');
+    }
+
+    private static boolean isMailbox(String address) {
+        return address.length() <= MAX_ADDRESS_LENGTH
+                && MAILBOX.matcher(address).matches();
     }
 
     @Override
     public Outcome send(Envelope message) {
-        return send(message.to(), () -> compose(message));
+        return send(() -> compose(message));
     }
 
     @Override
@@ -74,19 +113,23 @@ public final class MailChannel implements NotificationChannel {
         String subject = texts.getTranslation("mail.code.subject", locale);
         String text = texts.getTranslation("mail.code", locale, code, NotificationService.CODE_VALIDITY.toMinutes())
                 + "\r\n\r\n" + texts.getTranslation("mail.code.why", locale);
-        return send(to, () -> writer.write(UUID.randomUUID().toString(), to.address(), at, locale, subject, text));
+        return send(() -> message(UUID.randomUUID().toString(), to, at, subject, text));
     }
 
-    private Outcome send(NotificationService.Contact to, Supplier<String> mail) {
+    private interface MessageSupplier {
+        MimeMessage get() throws MessagingException;
+    }
+
+    private Outcome send(MessageSupplier mail) {
         try {
-            return new SmtpSession().deliver(to.address(), mail.get());
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            return new SmtpDelivery().deliver(mail.get());
+        } catch (MessagingException | IllegalArgumentException e) {
             LOG.warn("Failed to prepare a notification: {}", e.getClass().getSimpleName());
             return Outcome.NOT_NOW;
         }
     }
 
-    private String compose(Envelope message) {
+    private MimeMessage compose(Envelope message) throws MessagingException {
         NotificationService.CaseNotification notification = message.notification();
         Locale locale = Locale.forLanguageTag(message.to().language());
         MessageBundles texts = formatter.texts();
@@ -105,134 +148,89 @@ public final class MailChannel implements NotificationChannel {
         paragraphs.add(texts.getTranslation("mail.why", locale));
         String subject = title + " · " + notification.caseNumber();
         String text = String.join("\r\n\r\n", paragraphs);
-        return writer.write(notification.id(), message.to().address(), notification.at(), locale, subject, text);
+        return message(notification.id(), message.to(), notification.at(), subject, text);
+    }
+
+    /**
+     * @param id forms the Message-ID together with the sender's domain
+     * @throws AddressException if the id or recipient is not valid in a header
+     */
+    private MimeMessage message(String id, NotificationService.Contact to, Instant at, String subject, String text)
+            throws MessagingException {
+        if (!id.matches(DOT_ATOM) || !accepts(to.address())) {
+            throw new AddressException("the id or recipient is not valid in a header");
+        }
+        MimeMessage mail = new MimeMessage(session) {
+            @Override
+            protected void updateMessageID() throws MessagingException {
+                setHeader("Message-ID", "<" + id + "@" + sender.getAddress().split("@")[1] + ">");
+            }
+        };
+        mail.setSentDate(Date.from(at));
+        mail.setFrom(sender);
+        mail.setRecipient(Message.RecipientType.TO, new InternetAddress(to.address()));
+        mail.setSubject(subject.replaceAll("\\p{Cc}", " "), CHARSET);
+        mail.setText(text.replaceAll("\\R", "\r\n"), CHARSET);
+        mail.setHeader("Content-Transfer-Encoding", "base64");
+        mail.setHeader("Content-Language", Locale.forLanguageTag(to.language()).toLanguageTag());
+        mail.setHeader("Auto-Submitted", "auto-generated"); // RFC 3834: suppresses out-of-office replies
+        mail.saveChanges();
+        return mail;
     }
 
     /** One SMTP connection, which tracks how far the delivery got. */
-    private final class SmtpSession extends AuthenticatingSMTPClient {
-
-        private final int timeoutMillis = Math.toIntExact(settings.timeout().toMillis());
-
-        /** The socket beneath TLS; closing it aborts a blocked write. */
-        private Socket rawSocket;
+    private final class SmtpDelivery extends SMTPTransport {
 
         /** A rejected login or sender is a configuration error for the operator to fix, so delivery is retried. */
         private boolean senderAccepted;
 
         private boolean dataStarted;
 
-        private SmtpSession() throws GeneralSecurityException {
-            super(settings.security() == Security.TLS, SSLContext.getDefault());
-            setEndpointCheckingEnabled(
-                    true); // otherwise any trusted certificate would be accepted, regardless of its name
-            setConnectTimeout(timeoutMillis);
-            setDefaultTimeout(timeoutMillis);
+        private SmtpDelivery() {
+            super(MailChannel.this.session, null);
+        }
+
+        private Outcome deliver(MimeMessage mail) {
+            try {
+                connect(settings.host(), settings.port(), settings.user(), password.orElse(null));
+                sendMessage(mail, mail.getAllRecipients());
+                return Outcome.SENT;
+            } catch (MessagingException | RuntimeException e) {
+                return classifyFailure(NestedExceptionUtils.getMostSpecificCause(e).getClass().getSimpleName());
+            } finally {
+                try {
+                    close();
+                } catch (MessagingException ignored) {
+                    // a failed QUIT does not undo the delivery
+                }
+            }
+        }
+
+        /** Writes the address of a host that has no name as an address literal (RFC 5321, 4.1.3). */
+        @Override
+        public synchronized String getLocalHost() {
+            String host = super.getLocalHost().replaceAll("%.*", "");
+            return host.contains(":") ? "[IPv6:" + host + "]" : host.replaceAll("^[\\d.]+$", "[$0]");
         }
 
         @Override
-        protected void _connectAction_() throws IOException {
-            rawSocket = _socket_;
-            rawSocket.setSoTimeout(timeoutMillis); // must be set before the handshake
-            super._connectAction_();
+        protected void mailFrom() throws MessagingException {
+            super.mailFrom();
+            senderAccepted = true;
         }
 
-        private Outcome deliver(String to, String mail) {
-            try {
-                senderAccepted = open() && authenticate() && setSender(writer.sender());
-                boolean accepted = senderAccepted && addRecipient(to) && transmit(mail);
-                Outcome outcome = accepted ? Outcome.SENT : classifyFailure("declined");
-                quitQuietly();
-                return outcome;
-            } catch (IOException | GeneralSecurityException | RuntimeException e) {
-                return classifyFailure(e.getClass().getSimpleName());
-            } finally {
-                IOUtils.closeQuietly(rawSocket);
-                IOUtils.closeQuietly(_socket_);
-            }
-        }
-
-        private boolean open() throws IOException {
-            connect(settings.host(), settings.port());
-            if (getReplyCode() != SMTPReply.SERVICE_READY || !greet()) {
-                return false;
-            }
-            return settings.security() != Security.STARTTLS || (execTLS() && greet());
-        }
-
-        private boolean greet() throws IOException {
-            String name = localHostName();
-            return elogin(name) || login(name);
-        }
-
-        /** Returns the local host name or, failing that, an address literal (RFC 5321, 4.1.3). */
-        private String localHostName() {
-            try {
-                InetAddress host = InetAddress.getLocalHost();
-                String name = host.getCanonicalHostName();
-                return name.equals(host.getHostAddress()) ? addressLiteral(host) : name;
-            } catch (UnknownHostException e) {
-                return addressLiteral(getLocalAddress());
-            }
-        }
-
-        private static String addressLiteral(InetAddress host) {
-            String address = host.getHostAddress().replaceAll("%.*", "");
-            return (host instanceof Inet6Address ? "[IPv6:" : "[") + address + "]";
-        }
-
-        /** Authenticates with a mechanism that the server advertises. If there is none, no password is sent. */
-        private boolean authenticate() throws IOException, GeneralSecurityException {
-            List<String> mechanisms = new ArrayList<>();
-            for (String line : getReplyStrings()) {
-                String offer = line.toUpperCase(Locale.ROOT);
-                if (offer.matches("250[ -]AUTH[ =].*")) {
-                    mechanisms.addAll(List.of(offer.split("[ =]")));
-                }
-            }
-            if (password.isEmpty() || mechanisms.isEmpty()) {
-                return true;
-            }
-            if (mechanisms.contains("LOGIN")) {
-                return auth(AUTH_METHOD.LOGIN, settings.user(), password.get());
-            }
-            // Send the initial response of RFC 4954, which auth() omits.
-            byte[] credentials = ("\0" + settings.user() + "\0" + password.get()).getBytes(StandardCharsets.UTF_8);
-            String response = Base64.getEncoder().encodeToString(credentials);
-            return mechanisms.contains("PLAIN") && SMTPReply.isPositiveCompletion(sendCommand("AUTH PLAIN", response));
-        }
-
-        private boolean transmit(String mail) throws IOException {
-            Writer out = sendMessageData();
-            if (out == null) {
-                return false;
-            }
+        @Override
+        protected OutputStream data() throws MessagingException {
+            OutputStream out = super.data();
             dataStarted = true;
-            CompletableFuture<Void> written = new CompletableFuture<>();
-            if (timeoutMillis > 0) { // the socket timeout applies only to reads
-                written.orTimeout(timeoutMillis, TimeUnit.MILLISECONDS).exceptionally(timeout -> abort());
-            }
-            try {
-                out.write(mail);
-                out.close(); // sends the final dot, so it must not run after a partial write
-            } finally {
-                written.complete(null);
-            }
-            return completePendingCommand();
+            return out;
         }
 
-        private Void abort() {
-            IOUtils.closeQuietly(rawSocket);
-            return null;
-        }
-
-        /** Sends QUIT without waiting for the reply. */
-        private void quitQuietly() {
-            try {
-                setSoTimeout(1);
-                quit();
-                disconnect();
-            } catch (IOException ignored) {
-                // a failed QUIT does not undo the delivery
+        /** Skips the RSET after a rejection. The connection is not reused, and a failed RSET would hide the reply. */
+        @Override
+        public synchronized void issueCommand(String command, int expected) throws MessagingException {
+            if (!command.equals("RSET")) {
+                super.issueCommand(command, expected);
             }
         }
 
@@ -240,7 +238,7 @@ public final class MailChannel implements NotificationChannel {
          * Once the data transfer has started, only an explicit rejection proves that it was not accepted (RFC 1047).
          */
         private Outcome classifyFailure(String cause) {
-            int reply = getReplyCode(); // the last reply received
+            int reply = getLastReturnCode();
             Outcome outcome = switch (reply / 100) {
                 case 5 -> senderAccepted && reply != AUTH_REQUIRED ? Outcome.REFUSED : Outcome.NOT_NOW;
                 case 4 -> Outcome.NOT_NOW;

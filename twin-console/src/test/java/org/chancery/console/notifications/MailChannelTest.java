@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -30,10 +31,14 @@ import org.chancery.engine.NotificationChannel.Outcome;
 import org.chancery.engine.NotificationService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Tests against a third-party mail server and a scripted one. */
+@ExtendWith(OutputCaptureExtension.class)
 class MailChannelTest {
 
     private static final String NUMBER = "EST-20261123-7F3K2Q";
@@ -56,6 +61,10 @@ class MailChannelTest {
     }
 
     private static MailChannel channel(int port, Security security) {
+        return channel(port, security, Duration.ofSeconds(30));
+    }
+
+    private static MailChannel channel(int port, Security security, Duration timeout) {
         return new MailChannel(
                 new SmtpProperties(
                         "127.0.0.1",
@@ -65,7 +74,7 @@ class MailChannelTest {
                         "",
                         "政务服务 <notices@office.example>",
                         "https://office.example/",
-                        Duration.ofSeconds(30)),
+                        timeout),
                 FORMATTER);
     }
 
@@ -102,6 +111,7 @@ class MailChannelTest {
                 .contains("https://office.example/case/" + NUMBER);
         for (MimeMessage mail : mails) {
             assertThat(mail.getMessageID()).isEqualTo("<" + NUMBER + ".2@office.example>");
+            assertThat(((InternetAddress) mail.getFrom()[0]).getPersonal()).isEqualTo("政务服务");
         }
     }
 
@@ -123,14 +133,14 @@ class MailChannelTest {
         "MAIL, 530 sign in first, NOT_NOW",
         "RCPT, 450 greylisted, NOT_NOW",
         "RCPT, 530 sign in first, NOT_NOW",
-        "RCPT, 550 no such user, REFUSED",
+        "RCPT, 550 no such user founder@example.org, REFUSED",
         "DATA, , NOT_NOW",
         "., 451 try later, NOT_NOW",
         "., 554 spam, REFUSED",
         "., , UNKNOWN",
         "QUIT, , SENT"
     })
-    void onlyWhatCertainlyWasNotTakenIsTriedAgain(String at, String reply, Outcome outcome) throws Exception {
+    void onlyWhatCertainlyWasNotTakenIsTriedAgain(String at, String reply, Outcome outcome, CapturedOutput log) throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             CompletableFuture<Void> served = CompletableFuture.runAsync(
                     () -> serve(listener, at, Optional.ofNullable(reply)),
@@ -138,6 +148,7 @@ class MailChannelTest {
             assertThat(channel(listener.getLocalPort(), Security.NONE).send(letter("en")))
                     .isEqualTo(outcome);
             served.join();
+            assertThat(log.getAll()).doesNotContain("founder").contains(outcome == Outcome.SENT ? "" : outcome.name());
         }
     }
 
@@ -167,5 +178,14 @@ class MailChannelTest {
         assertThat(channel.accepts("chen.si+yuan@example.org")).isTrue();
         assertThat(List.of("", "chen", "chen@host", "a@b.cn, c@d.cn", "Chen <a@b.cn>", "a@b.cn\r\nBcc: c@d.cn"))
                 .noneMatch(channel::accepts);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE", "TLS"})
+    void silentServerTimesOut(Security security) throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            MailChannel channel = channel(silent.getLocalPort(), security, Duration.ofMillis(200));
+            assertThat(channel.send(letter("en"))).isEqualTo(Outcome.NOT_NOW);
+        }
     }
 }
