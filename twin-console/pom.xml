@@ -155,6 +155,15 @@
           <groupId>com.vaadin</groupId>
           <artifactId>vaadin-dev</artifactId>
         </exclusion>
+        <!-- unused -->
+        <exclusion>
+          <groupId>com.vaadin</groupId>
+          <artifactId>collaboration-engine</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.vaadin</groupId>
+          <artifactId>vaadin-ai-components-flow</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <dependency>
