@@ -1,7 +1,7 @@
 package org.chancery;
 
 import java.nio.file.Files;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;

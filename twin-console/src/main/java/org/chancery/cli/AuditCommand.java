@@ -24,7 +24,7 @@ import org.chancery.engine.ConformanceReport.Kind;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.OfflineAuditResult;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.ledger.LogKeyAdmin;
+import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.ledger.witness.WitnessCommand;
 import picocli.AutoComplete;
 import picocli.CommandLine;

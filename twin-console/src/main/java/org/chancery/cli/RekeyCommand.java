@@ -8,7 +8,7 @@ import org.chancery.DataDirectory;
 import org.chancery.OfflineNode;
 import org.chancery.StartupDiagnostics;
 import org.chancery.ledger.IncompleteKeyRotationException;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -16,7 +16,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.OfflineRepairResult;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

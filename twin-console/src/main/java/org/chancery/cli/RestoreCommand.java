@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.chancery.ChanceryProperties;
 import org.chancery.OfflineNode;
-import org.chancery.ledger.LedgerBackup;
+import org.chancery.ledger.raft.backup.LedgerBackup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.chancery.cli.ChanceryCommand;
 import org.chancery.console.security.AccountStore;
 import org.chancery.console.security.UserAccount;
-import org.chancery.ledger.ClusterSetup;
+import org.chancery.ledger.raft.cluster.ClusterSetup;
 
 /** Runs {@code ./chancery cluster N} as a user would: separate processes on consecutive ports. */
 final class LocalClusterFixture implements AutoCloseable {

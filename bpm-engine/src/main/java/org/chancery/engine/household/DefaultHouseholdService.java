@@ -34,6 +34,7 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.SubjectKeyStore;
+import org.chancery.ledger.proof.ReceiptContents;
 
 /** Manages households. Each call is authorised, and commits its changes and its record in one transaction. */
 public final class DefaultHouseholdService implements HouseholdService {
@@ -214,8 +215,7 @@ public final class DefaultHouseholdService implements HouseholdService {
                 .map(committed -> ledger.leaf(committed.index()))
                 .orElseThrow(() -> new NotFound("certificate", erasureId));
         byte[] noCaseSalt = {}; // a record without a case stores its own salt seed
-        return ledger.receipt(leaf.index())
-                .withValues(CommittedValueResolver.resolveAll(
+        return ReceiptContents.withValues(ledger.receipt(leaf.index()), CommittedValueResolver.resolveAll(
                         leaf, privatePartReader.apply(leaf).orElseThrow(), noCaseSalt));
     }
 

@@ -16,6 +16,8 @@ import org.chancery.engine.cases.IdempotencyKey;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardReplica;
+import org.chancery.ledger.Receipt;
+import org.chancery.ledger.proof.CaseProofPage;
 
 /** Submits an application to the shard of its jurisdiction, and merges case lists. */
 public interface CrossShardCaseService extends CaseService, CrossShardService {

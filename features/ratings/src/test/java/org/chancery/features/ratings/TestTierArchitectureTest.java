@@ -1,6 +1,6 @@
 package org.chancery.features.ratings;
 
-import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.node.LedgerNode;
 import org.chancery.console.ConsoleFixture;
 import org.junit.jupiter.api.Test;
 import org.chancery.testkit.TestTierRules;
