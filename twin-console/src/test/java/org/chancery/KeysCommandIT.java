@@ -119,7 +119,7 @@ class KeysCommandIT {
         assertThat(theft.code).as(theft.err).isZero();
         assertThat(theft.out).contains("密钥被盗").contains(second);
 
-        assertThat(run(Locale.ENGLISH, "rebuild").err).contains("log.keys is there");
+        assertThat(run(Locale.ENGLISH, "rebuild").err).contains("log.keys exists");
         Path history = data.resolve("log.keys");
         Files.delete(history);
         String all = officers.toString();

@@ -108,7 +108,7 @@ class PostgresCrashIT {
             assertThat(logged.list)
                     .extracting(ILoggingEvent::getFormattedMessage)
                     .as("the server had lost something, or this shows nothing")
-                    .anyMatch(line -> line.matches("The database is back; [1-9]\\d* entries .*"));
+                    .anyMatch(line -> line.matches("The database is back; it lost [1-9]\\d* ledger .*"));
             for (String number : acknowledged) {
                 assertThat(engine.cases().view(FOUNDER, number).tokens()).containsExactly("tax");
             }
@@ -245,7 +245,7 @@ class PostgresCrashIT {
                     "the lock is taken again",
                     () -> logged.list.stream()
                             .anyMatch(
-                                    line -> line.getFormattedMessage().startsWith("The database is back; 0 entries")));
+                                    line -> line.getFormattedMessage().startsWith("The database is back; it lost 0 ")));
             await(engine, EngineAvailability.OPEN);
             submit(engine, "after");
             assertThatThrownBy(node::start).isInstanceOf(EngineConfig.Database.UnusableException.class);

@@ -273,7 +273,7 @@ class CertificateDisplayIT {
             assertThat(page.locator(".verify-answer").innerText()).contains("Signer unknown");
             page.locator("#sealing-policy").fill("nothing of the kind");
             page.locator("#sealing-policy").blur();
-            page.locator(".verify-answer:has-text('no sealing policy')").waitFor();
+            page.locator(".verify-answer:has-text('no certification policy')").waitFor();
         }
     }
 
