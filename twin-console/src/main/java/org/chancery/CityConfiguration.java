@@ -1,13 +1,13 @@
 package org.chancery;
 
+import org.chancery.twin.SimulationSetup;
 import java.time.Clock;
-import org.chancery.console.security.AccountStore;
-import org.chancery.console.security.UserAccount;
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.UserAccount;
 import org.chancery.engine.Engine;
 import org.chancery.twin.NgsiService;
-import org.chancery.twin.SimulatedCity;
 import org.chancery.twin.TwinConfig;
-import org.chancery.twin.TwinNode;
+import org.chancery.twin.node.TwinNode;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -34,7 +34,7 @@ class CityConfiguration {
                         person -> accounts.findByPersonId(person).map(UserAccount::actor)))
                 .withZone(office.zone());
         if (city.simulated()) {
-            config = config.withSimulation(new SimulatedCity.Setup(city.seed(), city.sensors(), true, true));
+            config = config.withSimulation(new SimulationSetup(city.seed(), city.sensors(), true, true));
         }
         return TwinNode.start(config, engine);
     }

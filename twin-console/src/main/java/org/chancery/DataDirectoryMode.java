@@ -7,8 +7,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.console.security.AccountStore;
-import org.chancery.console.security.UserAccount;
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.UserAccount;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.console.security.AccountStore;
+import org.chancery.console.account.AccountStore;
 import org.chancery.console.security.ReadConsistencyFilter;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.DocumentPolicy;

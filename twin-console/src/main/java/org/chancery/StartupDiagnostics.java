@@ -7,7 +7,7 @@ import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.console.security.AccountStore;
+import org.chancery.console.account.AccountStore;
 import org.chancery.console.security.OperatorToken;
 import org.chancery.engine.EngineConfig;
 import org.chancery.ledger.LedgerException;

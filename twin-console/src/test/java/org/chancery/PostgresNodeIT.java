@@ -15,7 +15,7 @@ import org.chancery.cli.CommandRun;
 import org.chancery.cli.ExitCodes;
 import org.chancery.console.QuietLedgerFixture;
 import org.chancery.console.RegistrationCaseFixture;
-import org.chancery.console.security.AccountStore;
+import org.chancery.console.account.AccountStore;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;

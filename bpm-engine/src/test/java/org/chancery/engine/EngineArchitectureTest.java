@@ -108,7 +108,7 @@ class EngineArchitectureTest {
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles =
-            slices().matching("org.chancery.engine.(*)..").should().beFreeOfCycles();
+            slices().matching("org.chancery.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule clocksAreInjected = noClasses()

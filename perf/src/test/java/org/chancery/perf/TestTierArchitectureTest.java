@@ -1,5 +1,6 @@
 package org.chancery.perf;
 
+import org.chancery.perf.cli.BenchLauncher;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;

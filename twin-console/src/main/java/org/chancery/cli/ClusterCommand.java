@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.DataDirectory;
 import org.chancery.StartupDiagnostics;
-import org.chancery.console.security.AccountStore;
+import org.chancery.console.account.AccountStore;
 import org.chancery.console.security.DemoAccounts;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.raft.cluster.ClusterSetup;

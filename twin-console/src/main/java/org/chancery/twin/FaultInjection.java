@@ -3,7 +3,7 @@ package org.chancery.twin;
 import java.time.Duration;
 import java.util.Map;
 
-/** A fault that can be injected into a {@link SimulatedCity}. Devices are identified by id. */
+/** A fault that can be injected into a {@link org.chancery.twin.simulation.SimulatedCity}. Devices are identified by id. */
 public sealed interface FaultInjection {
 
     /** The device reports these values, by attribute and with realistic noise, regardless of what it measures. */

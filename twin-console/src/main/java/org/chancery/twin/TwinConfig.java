@@ -19,7 +19,7 @@ public record TwinConfig(
         Clock clock,
         IngestConfig ingest,
         ZoneId zone,
-        Optional<SimulatedCity.Setup> simulation,
+        Optional<SimulationSetup> simulation,
         NgsiService.NotificationPolicy notificationPolicy) {
 
     public TwinConfig(Path directory, Clock clock) {
@@ -40,7 +40,7 @@ public record TwinConfig(
         return new TwinConfig(directory, clock, ingest, newZone, simulation, notificationPolicy);
     }
 
-    public TwinConfig withSimulation(SimulatedCity.Setup setup) {
+    public TwinConfig withSimulation(SimulationSetup setup) {
         return new TwinConfig(directory, clock, ingest, zone, Optional.of(setup), notificationPolicy);
     }
 

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.Application;
-import org.chancery.console.security.AccountStore;
+import org.chancery.console.account.AccountStore;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ShardRegistry;

@@ -35,7 +35,7 @@ import org.chancery.twin.DeviceUplink;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
 import org.chancery.twin.TwinEvent;
-import org.chancery.twin.TwinNode;
+import org.chancery.twin.node.TwinNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;

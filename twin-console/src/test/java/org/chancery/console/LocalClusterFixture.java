@@ -23,8 +23,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.chancery.cli.ChanceryCommand;
-import org.chancery.console.security.AccountStore;
-import org.chancery.console.security.UserAccount;
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.UserAccount;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
 
 /** Runs {@code ./chancery cluster N} as a user would: separate processes on consecutive ports. */

@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.chancery.Application;
 import org.chancery.testkit.Suite;
-import org.chancery.twin.TwinNode;
+import org.chancery.twin.node.TwinNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

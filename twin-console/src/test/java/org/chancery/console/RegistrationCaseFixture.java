@@ -3,7 +3,7 @@ package org.chancery.console;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.chancery.console.security.AccountStore;
+import org.chancery.console.account.AccountStore;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.UserTaskService.Task;

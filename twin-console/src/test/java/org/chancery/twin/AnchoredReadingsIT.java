@@ -1,5 +1,6 @@
 package org.chancery.twin;
 
+import org.chancery.twin.node.TwinNode;
 import org.chancery.engine.DeviceService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

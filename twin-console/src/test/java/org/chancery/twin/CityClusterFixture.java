@@ -1,5 +1,6 @@
 package org.chancery.twin;
 
+import org.chancery.twin.node.TwinNode;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

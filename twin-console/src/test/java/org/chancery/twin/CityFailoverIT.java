@@ -1,5 +1,6 @@
 package org.chancery.twin;
 
+import org.chancery.twin.simulation.SyntheticCity;
 import org.chancery.engine.CityCaseService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;

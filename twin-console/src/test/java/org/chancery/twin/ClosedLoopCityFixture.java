@@ -1,5 +1,7 @@
 package org.chancery.twin;
 
+import org.chancery.twin.node.TwinNode;
+import org.chancery.twin.simulation.SimulatedCity;
 import org.chancery.engine.AlertService;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,7 +56,7 @@ final class ClosedLoopCityFixture implements AutoCloseable {
     private final ManuallySetClock clock = new ManuallySetClock(START);
     private final TwinNode twin;
 
-    ClosedLoopCityFixture(SimulatedCity.Setup setup, Path directory) {
+    ClosedLoopCityFixture(SimulationSetup setup, Path directory) {
         InMemoryLedger ledger = new InMemoryLedger();
         ledger.sides(new InMemorySideLedgers());
         EngineConfig config = new EngineConfig(

@@ -1,5 +1,7 @@
 package org.chancery.twin;
 
+import org.chancery.twin.simulation.SyntheticCity;
+import org.chancery.twin.simulation.SimulatedCity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -19,9 +21,8 @@ import org.chancery.engine.CityCaseService.Effect;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
-import org.chancery.twin.SimulatedCity.Setup;
-import org.chancery.twin.SimulatedCity.Trip;
-import org.chancery.twin.SimulatedCity.TripType;
+import org.chancery.twin.simulation.SimulatedCity.Trip;
+import org.chancery.twin.simulation.SimulatedCity.TripType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.INTEROP)
 class ClosedLoopIT {
 
-    private static final Setup CONGESTED = new Setup(1, 300, true, false);
-    private static final Setup CALM = new Setup(1, 300, false, false);
+    private static final SimulationSetup CONGESTED = new SimulationSetup(1, 300, true, false);
+    private static final SimulationSetup CALM = new SimulationSetup(1, 300, false, false);
     private static final Duration HOUR = Duration.ofHours(1);
 
     @TempDir

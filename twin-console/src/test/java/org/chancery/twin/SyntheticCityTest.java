@@ -1,5 +1,6 @@
 package org.chancery.twin;
 
+import org.chancery.twin.simulation.SyntheticCity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;

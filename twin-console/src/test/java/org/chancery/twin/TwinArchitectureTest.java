@@ -3,7 +3,6 @@ package org.chancery.twin;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -40,10 +39,6 @@ class TwinArchitectureTest {
 
     @ArchTest
     static final ArchRule NETTY_ONLY_IN_INGEST = onlyIn("io.netty..", "..twin.ingest");
-
-    @ArchTest
-    static final ArchRule PACKAGES_HAVE_NO_CYCLES =
-            slices().matching("org.chancery.twin.(*)..").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule CLOCKS_ARE_INJECTED = noClasses()

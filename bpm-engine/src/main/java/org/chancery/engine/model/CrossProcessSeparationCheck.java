@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.model.dom.BpmnDom;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.model.dom.BpmnDom;
 import org.chancery.engine.EngineModule;
 import org.chancery.engine.EngineModules;
 import java.util.Map;

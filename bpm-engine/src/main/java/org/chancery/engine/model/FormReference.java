@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.model.dom.BpmnDom;
 import java.util.Optional;
 import org.w3c.dom.Element;
 

@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.model.dom.BpmnDom;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;

@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.model.dom.BpmnDom;
 import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;

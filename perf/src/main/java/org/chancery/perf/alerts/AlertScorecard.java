@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.chancery.twin.AlertDryRun;
+import org.chancery.twin.alerting.AlertDryRun;
 import org.chancery.twin.CityVocabulary;
 
 /**

@@ -14,9 +14,9 @@ import org.chancery.engine.TextHash;
 import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
 import org.chancery.engine.conformance.DmnDecision;
 import org.chancery.perf.BenchArguments;
-import org.chancery.twin.AlertDryRun;
+import org.chancery.twin.alerting.AlertDryRun;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.SyntheticCity;
+import org.chancery.twin.simulation.SyntheticCity;
 
 /**
  * {@code ./chancery bench alerts [DAYS [SEED [DEVICES]]]}: runs labelled days of the synthetic city through the twin's

@@ -23,7 +23,7 @@ import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceUplink;
 import org.chancery.twin.TwinEvent;
-import org.chancery.twin.TwinNode;
+import org.chancery.twin.node.TwinNode;
 
 /**
  * Jams corridors one after another and measures alert latency. Each corridor's detector reports congestion twice. The

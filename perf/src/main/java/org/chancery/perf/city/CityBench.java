@@ -1,5 +1,6 @@
 package org.chancery.perf.city;
 
+import org.chancery.twin.SimulationSetup;
 import org.chancery.engine.CityCaseService;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,11 +26,10 @@ import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.FaultInjection;
-import org.chancery.twin.SimulatedCity;
-import org.chancery.twin.SimulatedCity.Setup;
-import org.chancery.twin.SimulatedCity.Trip;
-import org.chancery.twin.SimulatedCity.TripType;
-import org.chancery.twin.SyntheticCity;
+import org.chancery.twin.simulation.SimulatedCity;
+import org.chancery.twin.simulation.SimulatedCity.Trip;
+import org.chancery.twin.simulation.SimulatedCity.TripType;
+import org.chancery.twin.simulation.SyntheticCity;
 import org.chancery.twin.TrafficForecastService;
 
 /**
@@ -103,7 +103,7 @@ public final class CityBench {
         }
     }
 
-    private List<Trip> runBaseline(Setup setup) throws IOException {
+    private List<Trip> runBaseline(SimulationSetup setup) throws IOException {
         SteppedClock clock = new SteppedClock();
         try (SimulatedCity city = SimulatedCity.standalone(setup, newRunDirectory(), clock)) {
             if (city.source() != TrafficForecastService.Source.SIMULATION) {
@@ -250,8 +250,8 @@ public final class CityBench {
         return scenario.alerts().stream().map(Alert::rule).toList();
     }
 
-    private static Setup setup(long seed, boolean congested) {
-        return new Setup(seed, SENSORS, congested, false);
+    private static SimulationSetup setup(long seed, boolean congested) {
+        return new SimulationSetup(seed, SENSORS, congested, false);
     }
 
     private Path newRunDirectory() throws IOException {

@@ -1,5 +1,6 @@
 package org.chancery.perf.city;
 
+import org.chancery.twin.SimulationSetup;
 import org.chancery.engine.AlertService;
 import org.chancery.engine.CityCaseService;
 import java.nio.file.Path;
@@ -27,10 +28,9 @@ import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.processes.city.CityServiceBundles;
 import org.chancery.rules.LegalClock;
-import org.chancery.twin.SimulatedCity;
-import org.chancery.twin.SimulatedCity.Setup;
+import org.chancery.twin.simulation.SimulatedCity;
 import org.chancery.twin.TwinConfig;
-import org.chancery.twin.TwinNode;
+import org.chancery.twin.node.TwinNode;
 import org.chancery.twin.TwinReadModel;
 
 /**
@@ -58,7 +58,7 @@ final class ClosedLoopRun implements AutoCloseable {
 
     private List<CityCase> cases = List.of();
 
-    ClosedLoopRun(Setup setup, Path directory) throws InterruptedException {
+    ClosedLoopRun(SimulationSetup setup, Path directory) throws InterruptedException {
         ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("bench.example/main", directory));
         EngineConfig config = new EngineConfig(
                 "engine-1",

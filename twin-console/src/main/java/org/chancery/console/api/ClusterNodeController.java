@@ -3,7 +3,7 @@ package org.chancery.console.api;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.Map;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.ClusterNodeService;
 import org.chancery.engine.Engine;
 import org.springframework.web.bind.annotation.GetMapping;

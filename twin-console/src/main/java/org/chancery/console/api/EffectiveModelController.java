@@ -6,7 +6,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.console.release.QueryTimeParser;
+import org.chancery.console.shell.QueryTimeParser;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;

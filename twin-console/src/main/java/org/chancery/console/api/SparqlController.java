@@ -3,7 +3,7 @@ package org.chancery.console.api;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.Objects;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.twin.DigitalTwin;
 import org.chancery.twin.SparqlService;
 import org.springframework.beans.factory.ObjectProvider;

@@ -14,7 +14,7 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.RolesAllowed;
 import org.chancery.console.cases.CaseView;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;

@@ -4,7 +4,7 @@ import org.chancery.engine.BacktestService;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.chancery.console.reports.CsvBuilder;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.BacktestService.CaseResult;
 import org.chancery.engine.BacktestService.Difference;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.engine.Actor.Role;

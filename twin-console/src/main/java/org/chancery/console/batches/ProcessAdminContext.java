@@ -8,7 +8,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.QueryParameters;
 import java.util.Locale;
 import java.util.Map;
-import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.ModelTextCache;

@@ -1,16 +1,15 @@
 package org.chancery.console.cases;
 
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.UnorderedList;
-import com.vaadin.flow.router.RouterLink;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.console.inbox.InboxView;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.Actor;
@@ -60,11 +59,9 @@ class CaseStatusPanel extends Div {
             add(InterventionHistory.interventionLink(view.summary().number()));
         }
         for (UserTaskService.Task task : userTasks) {
-            RouterLink link = new RouterLink(
+            Anchor link = new Anchor("inbox?task=" + task.id(),
                     getTranslation(
-                            "case.todo", texts.elementName(task.definitionId(), task.element(), task.name(), locale)),
-                    InboxView.class);
-            link.setQueryParameters(InboxView.taskParameters(task.id()));
+                            "case.todo", texts.elementName(task.definitionId(), task.element(), task.name(), locale)));
             link.addClassNames("action", "primary");
             add(link);
         }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.chancery.console.diagram.DecisionTableViewer;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.DecisionModel;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.chancery.console.city.CityViewLocation.Param;
-import org.chancery.console.security.UserAccount;
+import org.chancery.console.account.UserAccount;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.engine.Actor;

@@ -2,7 +2,7 @@ package org.chancery.console.city;
 
 import java.time.Instant;
 import java.util.function.Supplier;
-import org.chancery.console.security.AccountStore;
+import org.chancery.console.account.AccountStore;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.UiChangeBroadcaster;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.Actor;
 import org.chancery.engine.AlertService.Alert;
 import org.chancery.engine.CityCaseService.CityCase;

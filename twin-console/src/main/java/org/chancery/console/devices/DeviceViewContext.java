@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;

@@ -3,7 +3,7 @@ package org.chancery.console.documents;
 import com.vaadin.flow.component.html.Div;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.DocumentService.InternalStatus;
 
 /** Shows and changes a case's internal status in the user's organisation. */

@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.chancery.console.security.AccountStore;
-import org.chancery.console.security.DisplayNameResolver;
-import org.chancery.console.security.UserAccount;
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.account.UserAccount;
 import org.chancery.engine.Actor;
 
 /** Resolves mentions in comments: {@code @} followed by a clerk's user name. */

@@ -1,5 +1,6 @@
 package org.chancery.console.documents;
 
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.ListItem;
@@ -7,12 +8,10 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.router.Route;
-import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.console.cases.CaseView;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.DocumentService;
@@ -63,7 +62,7 @@ public class MentionsView extends AbstractConsoleView {
     private ListItem item(Mention mention) {
         String number = mention.caseNumber();
         ListItem item = new CaseCommentItem(context, mention.comment());
-        item.addComponentAsFirst(new RouterLink((mention.title() + " " + number).strip(), CaseView.class, number));
+        item.addComponentAsFirst(new Anchor("case/" + number, (mention.title() + " " + number).strip()));
         if (!mention.isRead()) {
             NativeButton read = new NativeButton(t("papers.mention.read"), click -> {
                 feedback.runAndFocus(

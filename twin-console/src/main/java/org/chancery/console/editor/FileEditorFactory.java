@@ -1,7 +1,7 @@
 package org.chancery.console.editor;
 
 import java.util.Optional;
-import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.account.DisplayNameResolver;
 
 /** Selects the editor for a file type. */
 final class FileEditorFactory {

@@ -3,7 +3,7 @@ package org.chancery.console.erasures;
 import org.chancery.engine.HouseholdService;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BiFunction;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;

@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBundles;

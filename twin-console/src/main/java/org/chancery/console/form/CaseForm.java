@@ -1,5 +1,6 @@
 package org.chancery.console.form;
 
+import org.chancery.console.shell.UnsentInputStorage;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Tag;
 import com.vaadin.flow.component.UI;

@@ -8,7 +8,7 @@ import com.vaadin.flow.router.RouterLink;
 import java.util.List;
 import org.chancery.console.cases.CaseStatusTag;
 import org.chancery.console.cases.CaseView;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.DataTable;
 import org.chancery.engine.CaseService.Summary;
 import org.chancery.engine.InboxService;

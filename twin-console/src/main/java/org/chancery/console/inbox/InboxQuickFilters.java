@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.InboxService;
 import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.FilterOptions;

@@ -5,7 +5,7 @@ import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.dom.Element;
 import java.util.List;
 import java.util.function.Consumer;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.InboxService;

@@ -10,7 +10,6 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.Location;
-import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.RolesAllowed;
@@ -18,8 +17,8 @@ import java.time.Clock;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import org.chancery.console.security.CurrentUser;
-import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
@@ -102,11 +101,6 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
     /** Applicants get a different title: they do not claim tasks from a pool. */
     private static String titleKey() {
         return isStaff() ? "inbox.title" : "nav.asked";
-    }
-
-    /** Returns the query parameters that open this task in the inbox. */
-    public static QueryParameters taskParameters(String taskId) {
-        return InboxLocation.DEFAULT.withTask(taskId).toQueryParameters();
     }
 
     private Div header() {

@@ -12,7 +12,7 @@ import org.chancery.console.cases.CaseView;
 import org.chancery.console.form.CaseForm;
 import org.chancery.console.form.FormPanel;
 import org.chancery.console.form.TaskDraftControl;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.OrganisationService;

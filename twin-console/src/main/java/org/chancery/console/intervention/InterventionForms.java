@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.batches.AdminActionForm;
 import org.chancery.console.batches.ProcessAdminContext;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.HtmlCheckboxGroup;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.cases.InterventionHistory;
 import org.chancery.console.diagram.BpmnViewer;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.KeyValueList;

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import org.chancery.console.batches.BatchLauncher;
 import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.diagram.BpmnViewer;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.EngineException;

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.chancery.console.batches.AdminActionForm;
 import org.chancery.console.batches.BatchLauncher;
 import org.chancery.console.batches.ProcessAdminContext;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.documentation.DocumentationLinks;
-import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;

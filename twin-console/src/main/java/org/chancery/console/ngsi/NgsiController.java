@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.chancery.console.api.CityDisabledException;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.twin.DigitalTwin;
 import org.chancery.twin.NgsiService;
 import org.springframework.beans.factory.ObjectProvider;

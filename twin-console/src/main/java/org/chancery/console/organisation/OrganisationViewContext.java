@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.MessageBundles;

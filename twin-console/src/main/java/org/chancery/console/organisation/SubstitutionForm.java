@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.HtmlCheckboxGroup;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.engine.EngineException.InvalidInput;

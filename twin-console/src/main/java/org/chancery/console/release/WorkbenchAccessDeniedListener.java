@@ -3,7 +3,7 @@ package org.chancery.console.release;
 import com.vaadin.flow.router.AfterNavigationEvent;
 import com.vaadin.flow.server.ServiceInitEvent;
 import com.vaadin.flow.server.VaadinServiceInitListener;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.chancery.console.eventlog.EventLogExport;
 import org.chancery.console.eventlog.EventLogExport.Format;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.Actor;

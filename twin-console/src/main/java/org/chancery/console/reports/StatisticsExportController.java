@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.DurationHistogram;

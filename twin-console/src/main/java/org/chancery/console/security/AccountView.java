@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.CurrentUser;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
@@ -36,7 +37,7 @@ public class AccountView extends AbstractConsoleView {
         addClassNames("wide", "account");
         add(new H1(t("account.title")), new ActiveSessionsPanel(sessions, time));
         add(
-                CurrentUser.get().isFederated()
+                FederatedAccounts.isFederated(CurrentUser.get())
                         ? new Section(new H2(t("passkeys.title")), new Paragraph(t("passkeys.at-provider")))
                         : new PasskeyPanel(passkeys, reauthenticator, errors, time));
         Section recent = new Section(new H2(t("account.recent")), new Paragraph(t("account.recent.text")));

@@ -1,5 +1,7 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.UserAccount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.AccountStore;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;

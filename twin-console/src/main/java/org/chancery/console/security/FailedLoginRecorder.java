@@ -1,5 +1,7 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.UserAccount;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
 import org.chancery.engine.LoginService.AuthMethod;

@@ -1,5 +1,8 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.CurrentUser;
+import org.chancery.engine.LoginService;
+import org.chancery.console.account.UserAccount;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -120,6 +123,10 @@ final class FederatedAccounts {
     static boolean isFederated(UserAccount account) {
         return account.passwordHash().startsWith(STAMP_PREFIX);
     }
+
+/** Returns whether the user exists only at an identity provider. */
+static boolean isFederated(CurrentUser user) { return user.loginMethod() == LoginService.AuthMethod.PROVIDER && isFederated(user.account()); }
+
 
     /** Returns whether the account was created under the current provider settings. */
     boolean isCurrent(UserAccount account) {

@@ -1,5 +1,7 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.UserAccount;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

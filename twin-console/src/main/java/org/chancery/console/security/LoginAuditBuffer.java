@@ -1,5 +1,7 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.UserAccount;
+import org.chancery.console.account.CurrentUser;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,7 +80,7 @@ public final class LoginAuditBuffer {
                 network,
                 login.toString(),
                 1);
-        Optional<FederatedAccount> federated = person.isFederated()
+        Optional<FederatedAccount> federated = FederatedAccounts.isFederated(person)
                 ? Optional.of(new FederatedAccount(account.personId(), FederatedAccounts.toJson(account)))
                 : Optional.empty();
         add(new PendingEntry(entry, use, federated));

@@ -1,5 +1,7 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.account.CurrentUser;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;

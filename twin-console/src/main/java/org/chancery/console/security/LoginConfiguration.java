@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.AccountStore;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;

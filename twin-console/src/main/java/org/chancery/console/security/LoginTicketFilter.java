@@ -1,5 +1,7 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.UserAccount;
+import org.chancery.console.account.CurrentUser;
 import com.vaadin.flow.shared.ApplicationConstants;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

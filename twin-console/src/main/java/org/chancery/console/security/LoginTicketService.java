@@ -1,5 +1,8 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.UserAccount;
+import org.chancery.console.account.CurrentUser;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +72,7 @@ final class LoginTicketService {
     LoginTicket issue(CurrentUser person, Optional<String> passkey) {
         UserAccount account = person.account();
         Instant now = clock.instant();
-        String federatedAccount = person.isFederated() ? FederatedAccounts.toJson(account) : "";
+        String federatedAccount = FederatedAccounts.isFederated(person) ? FederatedAccounts.toJson(account) : "";
         String stamp = credentialStamp(account) + passkey.map(id -> " " + id).orElse("");
         return new LoginTicket(
                 UUID.randomUUID(), account.username(), stamp, now, now, person.loginMethod(), federatedAccount);

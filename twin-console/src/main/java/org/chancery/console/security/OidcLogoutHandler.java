@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.CurrentUser;
 import com.vaadin.flow.spring.security.UidlRedirectStrategy;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

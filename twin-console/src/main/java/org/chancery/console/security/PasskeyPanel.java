@@ -1,5 +1,8 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.account.UserAccount;
+import org.chancery.console.account.CurrentUser;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;

@@ -1,5 +1,8 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.UserAccount;
+import org.chancery.console.account.CurrentUser;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;

@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.CurrentUser;
 import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.AuthenticationException;

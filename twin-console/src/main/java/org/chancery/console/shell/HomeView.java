@@ -5,7 +5,7 @@ import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 
 /** The root route, which forwards to the start page for the user's role. */
 @Route("")

@@ -2,7 +2,7 @@ package org.chancery.console.shell;
 
 import com.vaadin.flow.component.html.Span;
 import java.util.function.ToIntFunction;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 

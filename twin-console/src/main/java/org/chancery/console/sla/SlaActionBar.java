@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput.Problem;

@@ -10,7 +10,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor;

@@ -3,7 +3,7 @@ package org.chancery.console.workbench;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.engine.ModelRevisionRef;
 

@@ -2,7 +2,7 @@ package org.chancery.console.workbench;
 
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.LabelledField;
 
 /** Creates a draft of a new service from a {@link NewServiceTemplate}. */

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.chancery.engine.CityCaseService;
-import org.chancery.twin.AlertDryRun;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.TwinEvent;
 

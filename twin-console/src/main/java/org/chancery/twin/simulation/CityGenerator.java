@@ -33,7 +33,7 @@ public final class CityGenerator {
 
     private CityGenerator() {}
 
-    /** See {@link org.chancery.twin.SyntheticCity#entities}. */
+    /** See {@link org.chancery.twin.simulation.SyntheticCity#entities}. */
     public static List<CityEntity> generate(long seed, int sensors) {
         ParcelGenerator parcels = new ParcelGenerator(seed);
         CityGenerator generator = new CityGenerator();

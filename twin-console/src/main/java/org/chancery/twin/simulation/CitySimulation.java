@@ -1,5 +1,6 @@
 package org.chancery.twin.simulation;
 
+import org.chancery.twin.SimulationSetup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -15,8 +16,7 @@ import java.util.function.Function;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.DeviceUplink.Report;
 import org.chancery.twin.FaultInjection;
-import org.chancery.twin.SimulatedCity.Setup;
-import org.chancery.twin.SimulatedCity.Trip;
+import org.chancery.twin.simulation.SimulatedCity.Trip;
 import org.chancery.twin.TrafficForecastService;
 import org.chancery.twin.TwinConfig;
 
@@ -28,7 +28,7 @@ public final class CitySimulation implements AutoCloseable {
 
     public static final Duration RUSH_HOUR_DURATION = Duration.ofSeconds(TrafficDemand.RUSH_SECONDS);
 
-    final Setup setup;
+    final SimulationSetup setup;
     final Clock clock;
 
     private final Path directory;
@@ -41,7 +41,7 @@ public final class CitySimulation implements AutoCloseable {
     private boolean closed;
 
     /** @param sumo empty to play the recording */
-    CitySimulation(Setup setup, TwinConfig config, Optional<SumoLauncher> sumo) {
+    CitySimulation(SimulationSetup setup, TwinConfig config, Optional<SumoLauncher> sumo) {
         this.setup = setup;
         this.directory = config.directory().resolve("simulation");
         this.clock = config.clock();
@@ -50,7 +50,7 @@ public final class CitySimulation implements AutoCloseable {
         this.entities = CityGenerator.generate(setup.seed(), setup.sensors());
     }
 
-    public static CitySimulation of(Setup setup, TwinConfig config) {
+    public static CitySimulation of(SimulationSetup setup, TwinConfig config) {
         return new CitySimulation(setup, config, SumoLauncher.find());
     }
 

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.chancery.twin.CityEntity;
-import org.chancery.twin.SimulatedCity.Trip;
+import org.chancery.twin.simulation.SimulatedCity.Trip;
 
 /**
  * Loops one recorded cycle of SUMO traffic with an unmanaged jam, for machines without SUMO. The file is gzipped text:

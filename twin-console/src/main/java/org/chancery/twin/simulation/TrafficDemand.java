@@ -3,7 +3,7 @@ package org.chancery.twin.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.chancery.twin.SimulatedCity.TripType;
+import org.chancery.twin.simulation.SimulatedCity.TripType;
 
 /**
  * Generates departures as a pure function of time, so the same trips occur under every intervention.

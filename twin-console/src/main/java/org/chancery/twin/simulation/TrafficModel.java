@@ -3,7 +3,7 @@ package org.chancery.twin.simulation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.twin.SimulatedCity.Trip;
+import org.chancery.twin.simulation.SimulatedCity.Trip;
 
 /** The city's road traffic, advanced one second at a time. Not thread-safe. */
 sealed interface TrafficModel extends AutoCloseable permits SumoTraffic, RecordedTraffic {

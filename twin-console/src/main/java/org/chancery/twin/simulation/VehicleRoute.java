@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.chancery.twin.SimulatedCity.TripType;
+import org.chancery.twin.simulation.SimulatedCity.TripType;
 
 /** A route through the city, from one edge to another. */
 record VehicleRoute(List<RoadSegment> roads) {

@@ -1,5 +1,7 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.UserAccount;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,5 +1,7 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.UserAccount;
+import org.chancery.console.account.CurrentUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.servlet.http.Cookie;
@@ -100,7 +102,7 @@ class LoginTicketFilterTest extends TwoNodeLoginFixture {
         assertThat(authenticatedUser(node("voter-2", accounts(), false), ticket))
                 .isPresent();
         assertThat(CurrentUser.get().account()).isEqualTo(guest);
-        assertThat(CurrentUser.get().isFederated()).isTrue();
+        assertThat(FederatedAccounts.isFederated(CurrentUser.get())).isTrue();
         federatedAccounts = FederatedAccountsTest.federatedAccounts();
         assertThat(authenticatedUser(node("voter-2", accounts(), false), ticket))
                 .isEmpty();

@@ -1,5 +1,7 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.CurrentUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -95,7 +97,7 @@ class OidcLoginFilterIT {
         assertThat(logIn(createFilter(issuer, true), address -> address, Duration.ZERO))
                 .isEqualTo("/");
         assertThat(CurrentUser.actor().personId()).isEqualTo("p-tursun");
-        assertThat(CurrentUser.get().isFederated()).isFalse();
+        assertThat(FederatedAccounts.isFederated(CurrentUser.get())).isFalse();
     }
 
     private OidcLoginFilter createFilter(String issuer, boolean singleSignOn) throws Exception {

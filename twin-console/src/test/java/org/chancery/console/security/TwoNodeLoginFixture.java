@@ -1,5 +1,8 @@
 package org.chancery.console.security;
 
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.UserAccount;
+import org.chancery.console.account.CurrentUser;
 import jakarta.servlet.http.Cookie;
 import java.nio.file.Path;
 import java.time.Clock;

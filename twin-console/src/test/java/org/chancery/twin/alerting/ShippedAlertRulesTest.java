@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.twin.AlertDryRun.Alert;
+import org.chancery.twin.alerting.AlertDryRun.Alert;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestFault;

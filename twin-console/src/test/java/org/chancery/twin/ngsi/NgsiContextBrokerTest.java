@@ -28,7 +28,7 @@ import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.NgsiService;
 import org.chancery.twin.ReadingQuality;
-import org.chancery.twin.SyntheticCity;
+import org.chancery.twin.simulation.SyntheticCity;
 import org.chancery.twin.TwinEvent;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

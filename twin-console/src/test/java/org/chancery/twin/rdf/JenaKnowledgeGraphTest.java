@@ -16,7 +16,7 @@ import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
 import org.chancery.twin.SparqlService;
-import org.chancery.twin.SyntheticCity;
+import org.chancery.twin.simulation.SyntheticCity;
 import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinFixture;
 import org.junit.jupiter.api.AfterAll;

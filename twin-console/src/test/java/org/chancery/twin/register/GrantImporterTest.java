@@ -18,7 +18,7 @@ import org.chancery.engine.CityCaseService.Grant;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityState;
 import org.chancery.twin.CityVocabulary;
-import org.chancery.twin.SyntheticCity;
+import org.chancery.twin.simulation.SyntheticCity;
 import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinFixture;
 import org.junit.jupiter.api.AfterEach;

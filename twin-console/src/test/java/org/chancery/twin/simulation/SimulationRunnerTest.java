@@ -1,5 +1,6 @@
 package org.chancery.twin.simulation;
 
+import org.chancery.twin.SimulationSetup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import org.chancery.twin.DeviceUplink;
 import org.chancery.twin.IngestService;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.SimulatedCity.Setup;
 import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinFixture;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +49,7 @@ class SimulationRunnerTest {
 
     private SimulationRunner startRunner(int sensors) {
         CitySimulation simulation =
-                new CitySimulation(new Setup(1, sensors, true, false), twin.config(), Optional.empty());
+                new CitySimulation(new SimulationSetup(1, sensors, true, false), twin.config(), Optional.empty());
         return SimulationRunner.start(simulation, twin.journal(), twin.readModel(), uplink);
     }
 

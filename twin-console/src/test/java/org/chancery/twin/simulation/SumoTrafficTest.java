@@ -16,7 +16,7 @@ import org.chancery.testkit.Tool;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceUplink.Report;
 import org.chancery.twin.FaultInjection;
-import org.chancery.twin.SimulatedCity.TripType;
+import org.chancery.twin.simulation.SimulatedCity.TripType;
 import org.chancery.twin.TrafficForecastService.Outcome;
 import org.chancery.twin.TrafficForecastService.Plan;
 import org.junit.jupiter.api.Tag;

@@ -20,7 +20,7 @@ import org.chancery.twin.DeviceCommand.Stage;
 import org.chancery.twin.DeviceCommandService;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.SyntheticCity;
+import org.chancery.twin.simulation.SyntheticCity;
 import org.chancery.twin.TrafficForecastService;
 import org.chancery.twin.TrafficForecastService.Outcome;
 import org.chancery.twin.TrafficForecastService.Plan;

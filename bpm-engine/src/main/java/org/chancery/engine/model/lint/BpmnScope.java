@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.engine.model.BpmnDom;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /** The direct children of a process or subprocess (§8.4.8), as a graph. */

@@ -2,7 +2,7 @@ package org.chancery.engine.model.lint;
 
 import java.util.List;
 import java.util.Set;
-import org.chancery.engine.model.BpmnDom;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /** Checks the allowed triggers and required attributes of each event (§10.5.2 to §10.5.5, tables 10.84 to 10.90). */

@@ -3,7 +3,7 @@ package org.chancery.engine.model.lint;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.chancery.engine.model.BpmnDom;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /** Checks Operaton's extensions, and the standard attributes that it misinterprets. */

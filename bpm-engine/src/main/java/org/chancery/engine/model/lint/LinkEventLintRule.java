@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.chancery.engine.model.BpmnDom;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /** Checks that a link throw event has one matching catch event in the same scope (§10.5.4, §10.5.5). */

@@ -3,7 +3,7 @@ package org.chancery.engine.model.lint;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.chancery.engine.model.BpmnDom;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /** Checks that a repeated activity specifies its number of instances (§10.3.8). */

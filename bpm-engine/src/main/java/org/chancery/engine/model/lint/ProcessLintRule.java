@@ -1,7 +1,7 @@
 package org.chancery.engine.model.lint;
 
 import java.util.Set;
-import org.chancery.engine.model.BpmnDom;
+import org.chancery.engine.model.dom.BpmnDom;
 
 /** Checks that a file has executable processes (§10.1). The engine silently ignores all others. */
 final class ProcessLintRule {

@@ -1,7 +1,7 @@
 package org.chancery.engine.model.lint;
 
 import java.util.Set;
-import org.chancery.engine.model.BpmnDom;
+import org.chancery.engine.model.dom.BpmnDom;
 
 /**
  * Checks that every node is reachable and can reach an end (§13.3.1). Nodes behind a missing connection are not

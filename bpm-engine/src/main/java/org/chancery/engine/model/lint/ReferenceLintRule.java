@@ -3,7 +3,7 @@ package org.chancery.engine.model.lint;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.chancery.engine.model.BpmnDom;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /**

@@ -1,7 +1,7 @@
 package org.chancery.engine.model.lint;
 
 import java.util.Optional;
-import org.chancery.engine.model.BpmnDom;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /** Checks that a sequence flow connects two nodes of its own process or subprocess (§7.6.1, §8.4.13). */

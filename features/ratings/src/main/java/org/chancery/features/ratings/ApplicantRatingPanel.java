@@ -10,7 +10,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.dom.Element;
 import java.util.Optional;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;

@@ -10,7 +10,7 @@ import com.vaadin.flow.dom.Element;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.ModelTextCache;

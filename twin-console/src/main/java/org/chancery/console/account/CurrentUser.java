@@ -1,4 +1,4 @@
-package org.chancery.console.security;
+package org.chancery.console.account;
 
 import java.util.Collection;
 import java.util.Optional;
@@ -18,33 +18,30 @@ public final class CurrentUser implements UserDetails {
     private final transient String idToken;
 
     /** Creates a user authenticated by password. */
-    CurrentUser(UserAccount account) {
+    public CurrentUser(UserAccount account) {
         this(account, AuthMethod.PASSWORD);
     }
 
-    CurrentUser(UserAccount account, AuthMethod loginMethod) {
+    public CurrentUser(UserAccount account, AuthMethod loginMethod) {
         this(account, loginMethod, "");
     }
 
     /** @param idToken the provider's ID token; stored only in this node's session */
-    CurrentUser(UserAccount account, AuthMethod loginMethod, String idToken) {
+    public CurrentUser(UserAccount account, AuthMethod loginMethod, String idToken) {
         this.account = account;
         this.loginMethod = loginMethod;
         this.idToken = idToken;
     }
 
-    Optional<String> idToken() {
+    public Optional<String> idToken() {
         return Optional.of(idToken).filter(token -> !token.isEmpty());
     }
 
-    AuthMethod loginMethod() {
+    public AuthMethod loginMethod() {
         return loginMethod;
     }
 
-    /** Returns whether the user exists only at an identity provider; see {@link FederatedAccounts}. */
-    boolean isFederated() {
-        return loginMethod == AuthMethod.PROVIDER && FederatedAccounts.isFederated(account);
-    }
+    
 
     public UserAccount account() {
         return account;

@@ -1,4 +1,4 @@
-package org.chancery.perf;
+package org.chancery.perf.cli;
 
 import java.util.Arrays;
 import org.chancery.perf.alerts.AlertsBench;

@@ -1,5 +1,6 @@
-package org.chancery.engine.model;
+package org.chancery.engine.model.dom;
 
+import org.chancery.engine.model.NamespaceRule;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,7 +15,7 @@ public final class BpmnDom {
     public static final String MODEL = "http://www.omg.org/spec/BPMN/20100524/MODEL";
 
     /** The only supported extension namespace; {@link NamespaceRule} rejects others. */
-    static final String EXTENSIONS = "http://camunda.org/schema/1.0/bpmn";
+    public static final String EXTENSIONS = "http://camunda.org/schema/1.0/bpmn";
 
     private BpmnDom() {}
 
@@ -50,7 +51,7 @@ public final class BpmnDom {
     }
 
     /** Returns the value of an element's own extension property. */
-    static Optional<String> property(Element owner, String name) {
+    public static Optional<String> property(Element owner, String name) {
         return children(owner)
                 .filter(current -> is(current, "extensionElements"))
                 .flatMap(BpmnDom::walk)
@@ -60,11 +61,11 @@ public final class BpmnDom {
     }
 
     /** Returns the id of the BPMN element that owns an extension property. */
-    static String ownerId(Element property) {
+    public static String ownerId(Element property) {
         return owner(property).map(owner -> owner.getAttribute("id")).orElse("");
     }
 
-    static Optional<Element> owner(Element property) {
+    public static Optional<Element> owner(Element property) {
         Node node = property;
         while (node instanceof Element current && !MODEL.equals(current.getNamespaceURI())
                 || node instanceof Element extensions && is(extensions, "extensionElements")) {
@@ -74,7 +75,7 @@ public final class BpmnDom {
     }
 
     /** Returns the id of the element or its nearest ancestor with one, which an analyst can find on the diagram. */
-    static String idOf(Element element) {
+    public static String idOf(Element element) {
         for (Node node = element; node instanceof Element current; node = node.getParentNode()) {
             if (current.hasAttribute("id")) {
                 return current.getAttribute("id");

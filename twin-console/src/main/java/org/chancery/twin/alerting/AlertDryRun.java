@@ -1,5 +1,9 @@
-package org.chancery.twin;
+package org.chancery.twin.alerting;
 
+import org.chancery.twin.TwinEvent;
+import org.chancery.twin.SensorReading;
+import org.chancery.twin.IngestFault;
+import org.chancery.twin.CityEntity;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -8,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.chancery.engine.CityCaseService;
-import org.chancery.twin.alerting.DryRunEvaluator;
 import org.chancery.twin.quality.ReadingQualityAssessor;
 
 /**

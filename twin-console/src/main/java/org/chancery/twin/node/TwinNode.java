@@ -1,5 +1,17 @@
-package org.chancery.twin;
+package org.chancery.twin.node;
 
+import org.chancery.twin.TwinReadModel;
+import org.chancery.twin.TwinJournal;
+import org.chancery.twin.TwinConfig;
+import org.chancery.twin.TrafficForecastService;
+import org.chancery.twin.SparqlService;
+import org.chancery.twin.NgsiService;
+import org.chancery.twin.IngestService;
+import org.chancery.twin.IngestConfig;
+import org.chancery.twin.DigitalTwin;
+import org.chancery.twin.CaseArtifact;
+import org.chancery.twin.AlertEvidence;
+import org.chancery.twin.simulation.SimulatedCity;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

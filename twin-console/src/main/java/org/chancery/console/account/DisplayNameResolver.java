@@ -1,4 +1,4 @@
-package org.chancery.console.security;
+package org.chancery.console.account;
 
 import java.util.Locale;
 import java.util.Optional;

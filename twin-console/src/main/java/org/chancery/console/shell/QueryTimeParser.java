@@ -1,4 +1,4 @@
-package org.chancery.console.release;
+package org.chancery.console.shell;
 
 import java.time.Instant;
 import java.time.LocalDate;

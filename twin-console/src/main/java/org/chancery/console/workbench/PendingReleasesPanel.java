@@ -1,5 +1,6 @@
-package org.chancery.console.release;
+package org.chancery.console.workbench;
 
+import org.chancery.console.release.ReleaseFormatter;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -8,12 +9,10 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import java.util.stream.Stream;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.console.workbench.DraftTab;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ReleaseService.BundledService;

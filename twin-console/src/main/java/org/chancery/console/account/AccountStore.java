@@ -1,4 +1,4 @@
-package org.chancery.console.security;
+package org.chancery.console.account;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -78,7 +78,7 @@ public final class AccountStore {
     }
 
     /** Returns the account that the operator linked to this identity provider subject. */
-    Optional<UserAccount> findBySubject(String subject) {
+    public Optional<UserAccount> findBySubject(String subject) {
         return subject.isEmpty()
                 ? Optional.empty()
                 : linkedAccounts()
@@ -86,7 +86,7 @@ public final class AccountStore {
                         .findFirst();
     }
 
-    Stream<UserAccount> linkedAccounts() {
+    public Stream<UserAccount> linkedAccounts() {
         return byName.values().stream()
                 .filter(account -> !account.providerSubject().isEmpty());
     }
@@ -101,12 +101,12 @@ public final class AccountStore {
         return findLocal(personId).or(() -> federatedLookup.apply(personId));
     }
 
-    Optional<UserAccount> findLocal(String personId) {
+    public Optional<UserAccount> findLocal(String personId) {
         return Optional.ofNullable(byPerson.get(personId));
     }
 
     /** @param federatedLookup finds federated accounts by pseudonym; they cannot be found by user name */
-    void setFederatedLookup(Function<String, Optional<UserAccount>> federatedLookup) {
+    public void setFederatedLookup(Function<String, Optional<UserAccount>> federatedLookup) {
         this.federatedLookup = federatedLookup;
     }
 

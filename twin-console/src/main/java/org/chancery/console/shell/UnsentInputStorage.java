@@ -1,17 +1,17 @@
-package org.chancery.console.form;
+package org.chancery.console.shell;
 
 import com.vaadin.flow.component.UI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import org.chancery.console.security.CurrentUser;
+import org.chancery.console.account.CurrentUser;
 
 /**
  * Unsent form input, stored per browser tab so that it survives a page reload. It is personal data and is discarded
  * when the tab closes. It is keyed by user, page URL and form schema; {@code chancery-form.js} reads and writes it.
  *
- * <p>This is not a draft. Tasks have a server-side draft ({@link TaskDraftControl}), and the tab then stores only the
+ * <p>This is not a draft. Tasks have a server-side draft , and the tab then stores only the
  * input since the last save.
  */
 public final class UnsentInputStorage {
@@ -21,11 +21,11 @@ public final class UnsentInputStorage {
     private UnsentInputStorage() {}
 
     /** Returns the storage key for the current user's input in a form on the current page. */
-    static String storageKey(UI ui, String schema) {
+    public static String storageKey(UI ui, String schema) {
         return userPrefix() + ui.getActiveViewLocation().getPathWithQueryParameters() + "#" + digest(schema);
     }
 
-    static void remove(UI ui, String key) {
+    public static void remove(UI ui, String key) {
         ui.getPage().executeJs("sessionStorage.removeItem($0)", key);
     }
 

@@ -1,5 +1,6 @@
-package org.chancery.console.security;
+package org.chancery.console.account;
 
+import org.chancery.console.security.DemoAccounts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Map;
 import java.util.Objects;

@@ -1,12 +1,18 @@
-package org.chancery.twin;
+package org.chancery.twin.simulation;
 
+import org.chancery.twin.SimulationSetup;
+import org.chancery.twin.TwinReadModel;
+import org.chancery.twin.TwinJournal;
+import org.chancery.twin.TwinConfig;
+import org.chancery.twin.TrafficForecastService;
+import org.chancery.twin.IngestService;
+import org.chancery.twin.FaultInjection;
+import org.chancery.twin.DeviceUplink;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.twin.simulation.CitySimulation;
-import org.chancery.twin.simulation.SimulationRunner;
 
 /**
  * A running simulation of the {@link SyntheticCity} (ADR 0051). On the journal's leader, its devices report and receive
@@ -17,14 +23,6 @@ public final class SimulatedCity implements TrafficForecastService, AutoCloseabl
 
     /** The length of a rush hour. Without intervention, congestion clears about twenty minutes later. */
     public static final Duration RUSH_HOUR_DURATION = CitySimulation.RUSH_HOUR_DURATION;
-
-    /**
-     * @param seed determines the city, the trips and the weather
-     * @param sensors see {@link SyntheticCity#entities}
-     * @param congested whether rush-hour demand exceeds the capacity of the normal signal programme
-     * @param live whether the simulation runs in real time; otherwise the caller must call {@link #step}
-     */
-    public record Setup(long seed, int sensors, boolean congested, boolean live) {}
 
     public enum TripType {
         /** By car, from one end of the corridor to the other, including via the detour. */
@@ -65,12 +63,12 @@ public final class SimulatedCity implements TrafficForecastService, AutoCloseabl
      *
      * @param directory the directory for SUMO's files; must not be shared with another simulation
      */
-    public static SimulatedCity standalone(Setup setup, Path directory, Clock clock) {
+    public static SimulatedCity standalone(SimulationSetup setup, Path directory, Clock clock) {
         return new SimulatedCity(CitySimulation.of(setup, new TwinConfig(directory, clock)), Optional.empty());
     }
 
-    static SimulatedCity start(
-            Setup setup, TwinConfig config, TwinJournal journal, TwinReadModel readModel, IngestService ingest) {
+    public static SimulatedCity start(
+            SimulationSetup setup, TwinConfig config, TwinJournal journal, TwinReadModel readModel, IngestService ingest) {
         CitySimulation simulation = CitySimulation.of(setup, config);
         return new SimulatedCity(
                 simulation, Optional.of(SimulationRunner.start(simulation, journal, readModel, ingest)));

@@ -1,0 +1,2 @@
+/** The entry point of {@code ./chancery bench}. */
+package org.chancery.perf.cli;

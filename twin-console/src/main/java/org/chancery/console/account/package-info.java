@@ -1,0 +1,2 @@
+/** User accounts and the signed-in user. */
+package org.chancery.console.account;
