@@ -57,7 +57,7 @@ final class RestForwardingFilter implements Filter {
 
     private static final List<String> RESPONSE_HEADERS =
             List.of("Content-Type", "Retry-After", "Location", TraceFilter.LEAF, ReadConsistencyFilter.SHOWS_HEADER);
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     private final ShardLeaderLocator leaders;
     private final ClusterMessaging messaging;

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import java.util.function.Consumer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -74,146 +75,42 @@ public record EngineConfig(
 
     /** Returns a copy that signs its records with this key. */
     public EngineConfig withRecordKey(NodeSigningKey key) {
-        return new EngineConfig(
-                nodeId,
-                database,
-                clock,
-                services,
-                checks,
-                runJobs,
-                Optional.of(key),
-                dataDirectory,
-                snapshotInterval,
-                channels,
-                documents,
-                directDeployment,
-                timers);
+        return with(copy -> copy.recordKey = Optional.of(key));
     }
 
     /** Returns a copy with another node id. */
     public EngineConfig withNodeId(String newNodeId) {
-        return new EngineConfig(
-                newNodeId,
-                database,
-                clock,
-                services,
-                checks,
-                runJobs,
-                recordKey,
-                dataDirectory,
-                snapshotInterval,
-                channels,
-                documents,
-                directDeployment,
-                timers);
+        return with(copy -> copy.nodeId = newNodeId);
     }
 
     /** Returns a copy that stores the state accompanying its database in this directory. */
     public EngineConfig withDataDirectory(Path directory) {
-        return new EngineConfig(
-                nodeId,
-                database,
-                clock,
-                services,
-                checks,
-                runJobs,
-                recordKey,
-                Optional.of(directory),
-                snapshotInterval,
-                channels,
-                documents,
-                directDeployment,
-                timers);
+        return with(copy -> copy.dataDirectory = Optional.of(directory));
     }
 
     /** Returns a copy that takes a snapshot every {@code leaves} leaves. For tests. */
     public EngineConfig withSnapshotInterval(long leaves) {
-        return new EngineConfig(
-                nodeId,
-                database,
-                clock,
-                services,
-                checks,
-                runJobs,
-                recordKey,
-                dataDirectory,
-                leaves,
-                channels,
-                documents,
-                directDeployment,
-                timers);
+        return with(copy -> copy.snapshotInterval = leaves);
     }
 
     /** Returns a copy that sends notifications through these channels. */
     public EngineConfig withChannels(List<NotificationChannel> newChannels) {
-        return new EngineConfig(
-                nodeId,
-                database,
-                clock,
-                services,
-                checks,
-                runJobs,
-                recordKey,
-                dataDirectory,
-                snapshotInterval,
-                newChannels,
-                documents,
-                directDeployment,
-                timers);
+        return with(copy -> copy.channels = newChannels);
     }
 
     /** Returns a copy with this document policy. */
     public EngineConfig withDocumentPolicy(DocumentPolicy policy) {
-        return new EngineConfig(
-                nodeId,
-                database,
-                clock,
-                services,
-                checks,
-                runJobs,
-                recordKey,
-                dataDirectory,
-                snapshotInterval,
-                channels,
-                policy,
-                directDeployment,
-                timers);
+        return with(copy -> copy.documents = policy);
     }
 
     /** Returns a copy that allows or forbids deployment by a single analyst. */
     public EngineConfig withDirectDeployment(boolean allowed) {
-        return new EngineConfig(
-                nodeId,
-                database,
-                clock,
-                services,
-                checks,
-                runJobs,
-                recordKey,
-                dataDirectory,
-                snapshotInterval,
-                channels,
-                documents,
-                allowed,
-                timers);
+        return with(copy -> copy.directDeployment = allowed);
     }
 
     /** Returns a copy that runs its background tasks at these intervals. */
     public EngineConfig withTimers(TimerSettings intervals) {
-        return new EngineConfig(
-                nodeId,
-                database,
-                clock,
-                services,
-                checks,
-                runJobs,
-                recordKey,
-                dataDirectory,
-                snapshotInterval,
-                channels,
-                documents,
-                directDeployment,
-                intervals);
+        return with(copy -> copy.timers = intervals);
     }
 
     /** Returns the configuration for a shard's engine. Each additional shard has its own directory or schema. */
@@ -229,21 +126,28 @@ public record EngineConfig(
         Database shardDatabase = database instanceof Database.Postgres server
                 ? server.withSchema("shard_" + name)
                 : new Database.H2(directory.orElseThrow().resolve("h2"));
-        return new EngineConfig(
-                nodeId,
-                shardDatabase,
-                clock,
-                services,
-                checks,
-                runJobs,
-                recordKey,
-                directory,
-                snapshotInterval,
-                channels,
-                documents,
-                directDeployment,
-                timers);
+        return with(copy -> { copy.database = shardDatabase; copy.dataDirectory = directory; });
     }
+
+private EngineConfig with(Consumer<Copy> change) {
+Copy copy = new Copy();
+change.accept(copy);
+return new EngineConfig(copy.nodeId, copy.database, clock, services, checks, runJobs, copy.recordKey, copy.dataDirectory, copy.snapshotInterval, copy.channels, copy.documents, copy.directDeployment, copy.timers);
+}
+
+/** The settings that a copy can change. */
+private final class Copy {
+String nodeId = nodeId();
+Database database = database();
+Optional<NodeSigningKey> recordKey = recordKey();
+Optional<Path> dataDirectory = dataDirectory();
+long snapshotInterval = snapshotInterval();
+List<NotificationChannel> channels = channels();
+DocumentPolicy documents = documents();
+boolean directDeployment = directDeployment();
+TimerSettings timers = timers();
+}
+
 
     /** Returns the office's business calendar; empty if no service starts legal clocks. */
     public Optional<BusinessCalendar> businessCalendar() {

@@ -22,7 +22,6 @@ import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.RecordId;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -309,13 +308,11 @@ public final class DefaultAlertService implements AlertService {
         try {
             return CommandIdContext.runWith(
                     record,
-                    () -> ActorContext.runAs(
-                            actor,
-                            () -> transactions.run(connection -> {
+                    () -> transactions.runAs(actor, connection -> {
                                 step.accept(
                                         new AlertEventRecorder(connection, actor, alert.orElse(id), clock.instant()));
                                 return id;
-                            })));
+                            }));
         } finally {
             lock.unlock();
         }

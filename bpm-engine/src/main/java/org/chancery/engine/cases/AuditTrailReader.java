@@ -1,7 +1,7 @@
 package org.chancery.engine.cases;
 
+import static org.chancery.engine.json.JsonCodec.JSON;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.sql.Connection;
 import java.time.Instant;
@@ -26,7 +26,6 @@ import org.chancery.ledger.Ledger;
 /** Reads a case's transitions from the ledger. Leaves are immutable, so parsed records are cached. */
 final class AuditTrailReader {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final TypeReference<Map<String, Object>> OBJECT = new TypeReference<>() {};
     private static final TypeReference<List<Map<String, Object>>> OBJECTS = new TypeReference<>() {};
     private static final TypeReference<Map<String, Map<String, Object>>> WITHHELD = new TypeReference<>() {};

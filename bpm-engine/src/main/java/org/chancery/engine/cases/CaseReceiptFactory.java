@@ -1,15 +1,13 @@
 package org.chancery.engine.cases;
 
+import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.gate.CommittedValueResolver;
 import org.chancery.engine.gate.PrivatePart;
@@ -28,7 +26,6 @@ import org.chancery.ledger.proof.ReceiptContents;
 /** Creates receipts for a case's records, disclosing the values that the recipient may see. */
 final class CaseReceiptFactory {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Ledger ledger;
     private final DeploymentResourceCache files;
@@ -98,8 +95,7 @@ final class CaseReceiptFactory {
      * the status is unknown.
      */
     static boolean mayContainStatus(Leaf leaf, String pseudonym) {
-        try {
-            JsonNode record = JSON.readTree(leaf.publicPart());
+        JsonNode record = JsonCodec.parseRecord(leaf);
             if (record.has("transitionsHash") && record.path("transitions").isEmpty()) {
                 return true;
             }
@@ -111,9 +107,6 @@ final class CaseReceiptFactory {
                 }
             }
             return false;
-        } catch (IOException e) {
-            throw new EngineException.Failed("leaf " + leaf.index() + " is not a record", e);
-        }
     }
 
     /**

@@ -1,8 +1,7 @@
 package org.chancery.engine.cases;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.time.Instant;
@@ -28,7 +27,6 @@ final class DeviationRepository {
 
     private static final String REASONS = "chancery.deviation-grounds";
     private static final String CONFIRMED = "chancery.deviations-recorded";
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final TypeReference<Map<String, String>> STRING_MAP = new TypeReference<>() {};
 
     private final RegisterRepository registers;
@@ -101,8 +99,7 @@ final class DeviationRepository {
     }
 
     private static String toJson(Person by, String name, String value) {
-        try {
-            return JSON.writeValueAsString(Map.of(
+        return JsonCodec.write(Map.of(
                     "by",
                     by.id(),
                     "org",
@@ -113,17 +110,10 @@ final class DeviationRepository {
                     by.at().toString(),
                     name,
                     value));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot serialise a register entry", e);
-        }
     }
 
     private static Map<String, String> fromJson(String value) {
-        try {
-            return JSON.readValue(value, STRING_MAP);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot parse a register entry", e);
-        }
+        return JsonCodec.read(value, STRING_MAP);
     }
 
     private static Person toPerson(Map<String, String> value) {

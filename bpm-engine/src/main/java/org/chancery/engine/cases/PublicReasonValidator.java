@@ -1,8 +1,8 @@
 package org.chancery.engine.cases;
 
+import static org.chancery.engine.json.JsonCodec.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.sql.Connection;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -34,7 +34,6 @@ public final class PublicReasonValidator {
     /** Shorter values, such as a share of 5, occur in many texts by chance. */
     private static final int MIN_VALUE_LENGTH = 2;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final SubjectKeyStore keys;
 

@@ -16,7 +16,6 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.admin.ServiceSuspensionRepository;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -74,12 +73,10 @@ public final class DefaultCityCaseService implements CityCaseService {
         UUID record = CommandIdContext.next().orElseGet(UUID::randomUUID);
         return CommandIdContext.runWith(
                 record,
-                () -> ActorContext.runAs(
-                        actor,
-                        () -> transactions.run(connection -> {
+                () -> transactions.runAs(actor, connection -> {
                             starter.open(connection, service, facts, key);
                             return RecordId.format(record);
-                        })));
+                        }));
     }
 
     @Override

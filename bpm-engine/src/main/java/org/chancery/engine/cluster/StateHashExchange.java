@@ -1,7 +1,7 @@
 package org.chancery.engine.cluster;
 
+import static org.chancery.engine.json.JsonCodec.JSON;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -31,7 +31,6 @@ public final class StateHashExchange {
     private static final String TOPIC = "state-hash";
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration RESULT_TTL = Duration.ofMinutes(1);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ClusterMessaging members;
     private final Supplier<List<StateHash>> localStates;

@@ -25,7 +25,6 @@ import org.chancery.engine.device.DeviceRepository.Row;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.hash.Sha256;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
@@ -196,12 +195,10 @@ public final class DefaultDeviceService implements DeviceService {
 
     /** Synchronised so that changes commit in sequence order and the twin misses none. */
     private synchronized void execute(Actor actor, Consumer<Connection> change) {
-        ActorContext.runAs(
-                actor,
-                () -> transactions.run(connection -> {
+        transactions.runAs(actor, connection -> {
                     change.accept(connection);
                     return true;
-                }));
+                });
     }
 
     private <T> T read(Function<DeviceRepository, T> query) {

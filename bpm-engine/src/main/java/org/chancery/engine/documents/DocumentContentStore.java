@@ -1,6 +1,6 @@
 package org.chancery.engine.documents;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static org.chancery.engine.json.JsonCodec.JSON;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.sql.Connection;
@@ -31,7 +31,6 @@ record DocumentContentStore(
     private static final int PART_BYTES = 1024 * 1024;
 
     private static final String PATH = "content";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Stores the parts that the case does not have yet, which deduplicates files and resumes failed uploads. */
     void store(Actor actor, String number, String address, JointKey key, byte[] content) {

@@ -1,8 +1,7 @@
 package org.chancery.engine.documents;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +14,6 @@ import org.chancery.engine.persistence.PersonalFieldRepository.DecryptedRow;
 /** Finds personal values from forms (names, numbers, addresses) in free text. */
 final class PersonalValueMatcher {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private PersonalValueMatcher() {}
 
@@ -27,14 +25,10 @@ final class PersonalValueMatcher {
     }
 
     private static Stream<String> members(String entry) {
-        try {
-            return JSON.readTree(entry)
+        return JsonCodec.parse(entry)
                     .valueStream()
                     .filter(JsonNode::isTextual)
                     .map(JsonNode::asText);
-        } catch (JsonProcessingException e) { // not chained, because its message quotes the entry
-            throw new IllegalStateException("a list entry is not valid JSON");
-        }
     }
 
     /** Returns whether the text contains a complete value, ignoring case, width, spaces and punctuation. */

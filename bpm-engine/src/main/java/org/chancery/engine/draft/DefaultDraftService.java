@@ -21,7 +21,6 @@ import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEventRecorder;
@@ -283,12 +282,10 @@ public record DefaultDraftService(
     }
 
     private void execute(Actor actor, Consumer<Connection> change) {
-        ActorContext.runAs(
-                actor,
-                () -> transactions.run(connection -> {
+        transactions.runAs(actor, connection -> {
                     change.accept(connection);
                     return true;
-                }));
+                });
     }
 
     private BusinessTransition transition(String type, String draft) {

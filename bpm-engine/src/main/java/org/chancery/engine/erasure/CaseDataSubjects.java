@@ -1,7 +1,7 @@
 package org.chancery.engine.erasure;
 
+import static org.chancery.engine.json.JsonCodec.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -27,7 +27,6 @@ import org.chancery.ledger.SubjectKeyStore;
 /** The people whose personal fields or documents a case contains, and the keys that belong to each. */
 final class CaseDataSubjects {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern LONG_NUMBER = Pattern.compile("\\p{Nd}([\\p{Z}\\p{P}\\p{S}]{0,2}\\p{Nd}){5,}");
 
     private final CaseEntity caseEntity;

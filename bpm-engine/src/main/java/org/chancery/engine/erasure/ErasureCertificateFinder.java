@@ -1,8 +1,7 @@
 package org.chancery.engine.erasure;
 
+import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.sql.Connection;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService.Erasure;
@@ -13,7 +12,6 @@ import org.chancery.ledger.Receipt;
 /** Finds the latest record of an erasure's execution. */
 public final class ErasureCertificateFinder {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Ledger ledger;
 
@@ -35,17 +33,13 @@ public final class ErasureCertificateFinder {
     }
 
     private boolean recordsErasure(long leaf, String erasure) {
-        try {
-            for (JsonNode transition :
-                    JSON.readTree(ledger.leaf(leaf).publicPart()).path("transitions")) {
+        for (JsonNode transition :
+                    JsonCodec.parseRecord(ledger.leaf(leaf)).path("transitions")) {
                 if (transition.path("type").asText().equals(ErasureEventRecorder.ERASED)
                         && transition.path("erasure").asText().equals(erasure)) {
                     return true;
                 }
             }
             return false;
-        } catch (IOException e) {
-            throw new EngineException.Failed("leaf " + leaf + " is not a record", e);
-        }
     }
 }

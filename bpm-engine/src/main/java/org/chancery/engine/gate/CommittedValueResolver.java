@@ -1,8 +1,8 @@
 package org.chancery.engine.gate;
 
+import static org.chancery.engine.json.JsonCodec.JSON;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,7 +26,6 @@ import org.chancery.ledger.Salt;
  */
 public final class CommittedValueResolver {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final TypeReference<Map<String, Map<String, Object>>> WITHHELD = new TypeReference<>() {};
 
     private final byte[] seed;

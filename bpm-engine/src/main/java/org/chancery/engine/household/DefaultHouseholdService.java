@@ -27,7 +27,6 @@ import org.chancery.engine.RecordId;
 import org.chancery.engine.erasure.ErasureApprovalPolicy;
 import org.chancery.engine.gate.CommittedValueResolver;
 import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.Leaf;
@@ -221,12 +220,10 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     /** Synchronised, because a device's first tenancy has no row to lock. */
     private synchronized void runAs(Actor actor, Consumer<Connection> change) {
-        ActorContext.runAs(
-                actor,
-                () -> transactions.run(connection -> {
+        transactions.runAs(actor, connection -> {
                     change.accept(connection);
                     return true;
-                }));
+                });
     }
 
     private static void requireTwin(Actor actor) {

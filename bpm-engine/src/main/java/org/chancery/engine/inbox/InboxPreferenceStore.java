@@ -23,7 +23,6 @@ import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.SavedFilter;
 import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseKeyProvider;
@@ -211,13 +210,11 @@ final class InboxPreferenceStore {
     }
 
     private void record(Actor actor, BusinessTransition transition, Consumer<Connection> change) {
-        ActorContext.runAs(
-                actor,
-                () -> transactions.run(connection -> {
+        transactions.runAs(actor, connection -> {
                     change.accept(connection);
                     CaseEventRecorder.annotate(connection, transition);
                     return transition;
-                }));
+                });
     }
 
     private static InvalidInput invalid(String code, Map<String, Object> details) {

@@ -1,8 +1,8 @@
 package org.chancery.engine.inbox;
 
+import static org.chancery.engine.json.JsonCodec.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -28,7 +28,6 @@ import org.chancery.ledger.SubjectKeyStore;
 final class PersonalDataBlindIndex {
 
     private static final String HMAC = "HmacSHA256";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final TransactionRunner transactions;
     private final SubjectKeyStore keys;

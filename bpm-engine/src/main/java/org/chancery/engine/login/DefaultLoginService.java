@@ -10,7 +10,6 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseKeyProvider;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -89,9 +88,7 @@ public final class DefaultLoginService implements LoginService {
         new CaseKeyProvider(keys).requireNotErased(actor.personId());
         LoginCipher cipher = LoginCipher.withKeysFor(keys, Stream.of(actor.personId()));
         Passkey passkey = new Passkey(id, actor.personId(), name, credential, clock.instant(), Optional.empty());
-        ActorContext.runAs(
-                actor,
-                () -> transactions.run(connection -> {
+        transactions.runAs(actor, connection -> {
                     PasskeyRepository passkeys = new PasskeyRepository(connection, cipher);
                     if (passkeys.exists(id)) {
                         throw new EngineException.AlreadyDone("passkey.known", Map.of());
@@ -102,20 +99,18 @@ public final class DefaultLoginService implements LoginService {
                     passkeys.add(passkey);
                     recordTransition(connection, transition("passkey-added"));
                     return true;
-                }));
+                });
     }
 
     @Override
     public void removePasskey(Actor actor, String id) {
-        ActorContext.runAs(
-                actor,
-                () -> transactions.run(connection -> {
+        transactions.runAs(actor, connection -> {
                     if (!new PasskeyRepository(connection, new LoginCipher(keys)).remove(actor.personId(), id)) {
                         throw new EngineException.NotFound("passkey", id);
                     }
                     recordTransition(connection, transition("passkey-removed"));
                     return true;
-                }));
+                });
     }
 
     @Override

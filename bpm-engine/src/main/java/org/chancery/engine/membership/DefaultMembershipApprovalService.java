@@ -18,7 +18,6 @@ import org.chancery.engine.EngineException.NotCurrent;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.register.RegisterRepository;
@@ -201,7 +200,7 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
     }
 
     private <T> T runAs(Actor actor, Function<Connection, T> work) {
-        return ActorContext.runAs(actor, () -> transactions.run(work));
+        return transactions.runAs(actor, work);
     }
 
     private static void requireAdministrator(Actor actor) {

@@ -1,8 +1,7 @@
 package org.chancery.engine.membership;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +24,6 @@ final class MembershipChangeRepository {
     private static final String DECISIONS = "chancery.node-decisions";
     private static final String LISTS = "chancery.node-lists";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final TypeReference<Map<String, String>> STRING_MAP = new TypeReference<>() {};
 
     private final RegisterRepository registers;
@@ -115,18 +113,10 @@ final class MembershipChangeRepository {
     }
 
     private static String toJson(Map<String, String> value) {
-        try {
-            return JSON.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot serialise a register value", e);
-        }
+        return JsonCodec.write(value);
     }
 
     private static Map<String, String> fromJson(String value) {
-        try {
-            return JSON.readValue(value, STRING_MAP);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot parse a register value", e);
-        }
+        return JsonCodec.read(value, STRING_MAP);
     }
 }

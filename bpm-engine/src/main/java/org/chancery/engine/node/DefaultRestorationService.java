@@ -11,7 +11,6 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.RowRestoration;
 import org.chancery.engine.cluster.RestorationService;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.register.RegisterRepository;
@@ -37,10 +36,8 @@ final class DefaultRestorationService implements RestorationService {
         if (!administrator.hasRole(Actor.Role.ADMINISTRATOR)) {
             throw new EngineException.NotPermitted("integrity.administrators-only", Map.of());
         }
-        ActorContext.runAs(
-                administrator,
-                () -> transactions.run(connection ->
-                        insertIfAbsent(connection, restoration, "role", Actor.Role.ADMINISTRATOR.name())));
+        transactions.runAs(administrator, connection ->
+                        insertIfAbsent(connection, restoration, "role", Actor.Role.ADMINISTRATOR.name()));
     }
 
     @Override

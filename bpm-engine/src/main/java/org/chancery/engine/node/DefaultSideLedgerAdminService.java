@@ -9,7 +9,6 @@ import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.SideLedgerAdminService;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.register.RegisterRepository;
@@ -46,16 +45,14 @@ final class DefaultSideLedgerAdminService implements SideLedgerAdminService, Run
         Actor.Role role = ownJournal ? Actor.Role.CITY_OPERATOR : Actor.Role.ADMINISTRATOR;
         BusinessTransition added =
                 transition(SideLedgerService.ADDED, describe(name)).with("role", role.name());
-        ActorContext.runAs(
-                actor,
-                () -> transactions.run(connection -> {
+        transactions.runAs(actor, connection -> {
                     boolean inserted = new RegisterRepository(connection)
                             .putIfAbsent(DefaultShardCoordinator.LEDGERS, name, "added");
                     if (inserted) {
                         CaseEventRecorder.annotate(connection, added);
                     }
                     return inserted;
-                }));
+                });
     }
 
     private Map<String, Object> describe(String name) {

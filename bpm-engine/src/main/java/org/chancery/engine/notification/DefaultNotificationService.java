@@ -20,7 +20,6 @@ import org.chancery.engine.NotificationChannel;
 import org.chancery.engine.NotificationChannel.Outcome;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseKeyProvider;
@@ -216,7 +215,7 @@ public record DefaultNotificationService(
     }
 
     private <T> T runAs(Actor actor, Function<Connection, T> work) {
-        return ActorContext.runAs(actor, () -> transactions.run(work::apply));
+        return transactions.runAs(actor, work::apply);
     }
 
     private void recordTransition(Connection connection, String type, String channel) {

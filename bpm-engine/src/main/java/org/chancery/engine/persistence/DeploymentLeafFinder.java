@@ -1,14 +1,12 @@
 package org.chancery.engine.persistence;
 
+import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.ledger.Ledger;
 
@@ -18,7 +16,6 @@ import org.chancery.ledger.Ledger;
  */
 public final class DeploymentLeafFinder {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Upper bound for clock skew and slow transactions. */
     private static final Duration TOLERANCE = Duration.ofMinutes(10);
@@ -78,11 +75,7 @@ public final class DeploymentLeafFinder {
     }
 
     private JsonNode readRecord(long leaf) {
-        try {
-            return JSON.readTree(ledger.leaf(leaf).publicPart());
-        } catch (IOException e) {
-            throw new EngineException.Failed("leaf " + leaf + " is not a record", e);
-        }
+        return JsonCodec.parseRecord(ledger.leaf(leaf));
     }
 
     private static Instant time(JsonNode record) {

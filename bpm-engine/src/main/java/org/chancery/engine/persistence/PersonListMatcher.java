@@ -1,8 +1,7 @@
 package org.chancery.engine.persistence;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +32,6 @@ import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
  */
 final class PersonListMatcher {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Set<String> identifiers;
     private final List<JsonNode> rows;
@@ -63,7 +61,7 @@ final class PersonListMatcher {
                 .collect(Collectors.toSet());
         this.rows = rows;
         stored.forEach((slot, entry) ->
-                entry.value().filter(text -> !text.isEmpty()).ifPresent(text -> existing.put(slot, parse(text))));
+                entry.value().filter(text -> !text.isEmpty()).ifPresent(text -> existing.put(slot, JsonCodec.parse(text))));
     }
 
     /**
@@ -146,13 +144,5 @@ final class PersonListMatcher {
             }
         }
         return texts;
-    }
-
-    private static JsonNode parse(String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a stored list entry is not valid JSON", e);
-        }
     }
 }

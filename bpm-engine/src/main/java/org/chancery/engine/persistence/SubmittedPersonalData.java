@@ -1,8 +1,7 @@
 package org.chancery.engine.persistence;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,7 +20,6 @@ import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
 /** The personal values in a submitted form, each with the subject whose key encrypts it. */
 public final class SubmittedPersonalData {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final CaseSubjectIds persons;
     private final List<Entry> entries = new ArrayList<>();
@@ -79,13 +77,9 @@ public final class SubmittedPersonalData {
     }
 
     private static List<JsonNode> parseRows(FormField list, String json) {
-        try {
-            List<JsonNode> rows = new ArrayList<>();
-            JSON.readTree(json).forEach(rows::add);
+        List<JsonNode> rows = new ArrayList<>();
+            JsonCodec.parse(json).forEach(rows::add);
             return rows;
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the list '" + list.key() + "' was not validated", e);
-        }
     }
 
     /** Returns the persons whose keys {@link #store} needs. */

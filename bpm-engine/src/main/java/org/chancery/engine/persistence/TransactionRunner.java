@@ -1,5 +1,7 @@
 package org.chancery.engine.persistence;
 
+import org.chancery.engine.Actor;
+import org.chancery.engine.identity.ActorContext;
 import java.sql.Connection;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +44,10 @@ public final class TransactionRunner {
             throw translate(e);
         }
     }
+
+/** Like {@link #run}, and the record names this user as its actor (I7). */
+public <T> T runAs(Actor actor, Function<Connection, T> block) { return ActorContext.runAs(actor, () -> run(block)); }
+
 
     /**
      * Like {@link #run}, with up to ten attempts on optimistic locking conflicts, e.g. when concurrently completed

@@ -1,6 +1,6 @@
 package org.chancery.engine.recovery;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static org.chancery.engine.json.JsonCodec.JSON;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +15,6 @@ import org.slf4j.LoggerFactory;
 public final class PendingRestorationFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingRestorationFile.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path file;
 

@@ -1,7 +1,7 @@
 package org.chancery.engine.recovery;
 
+import static org.chancery.engine.json.JsonCodec.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -17,7 +17,6 @@ import org.chancery.ledger.Ledger;
  */
 final class RecordedStateHashFinder {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final byte[] TYPE = ('"' + StateHash.TRANSITION_TYPE + '"').getBytes(StandardCharsets.US_ASCII);
     private static final int PAGE_SIZE = 32; // each leaf may hold a megabyte of a document
     private static final long STALL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);

@@ -9,7 +9,6 @@ import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.admin.TransitionalRule;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.register.RegisterRepository;
@@ -66,8 +65,7 @@ public record ReleaseMigrationTask(
         shard.withSubmissionsPaused(() -> true); // cases submitted after this point use the new version
         boolean more = true;
         while (more) {
-            more = ActorContext.runAs(
-                    approver, () -> transactions.run(connection -> submitNextBatch(connection, rule, release)));
+            more = transactions.runAs(approver, connection -> submitNextBatch(connection, rule, release));
         }
     }
 

@@ -17,7 +17,6 @@ import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.draft.DraftRepository;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -42,13 +41,11 @@ record ReleaseTransaction(Connection connection, Ledger ledger, Actor actor, Ins
         String id = RecordId.format(record);
         return CommandIdContext.runWith(
                 record,
-                () -> ActorContext.runAs(
-                        actor,
-                        () -> transactions.run(connection -> {
+                () -> transactions.runAs(actor, connection -> {
                             Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
                             work.accept(new ReleaseTransaction(connection, ledger, actor, now, id));
                             return id;
-                        })));
+                        }));
     }
 
     static Role role(Actor actor) {

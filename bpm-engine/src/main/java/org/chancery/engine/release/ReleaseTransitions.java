@@ -1,8 +1,8 @@
 package org.chancery.engine.release;
 
+import org.chancery.engine.json.JsonCodec;
+import static org.chancery.engine.json.JsonCodec.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.BacktestService;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelDiffService.Severity;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ReleaseService.Evidence;
@@ -23,7 +22,6 @@ import org.chancery.ledger.Ledger;
 /** Builds and reads the public content of release records. */
 final class ReleaseTransitions {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private ReleaseTransitions() {}
 
@@ -99,10 +97,6 @@ final class ReleaseTransitions {
     }
 
     private static JsonNode readRecord(Ledger ledger, long leaf) {
-        try {
-            return JSON.readTree(ledger.leaf(leaf).publicPart());
-        } catch (IOException e) {
-            throw new EngineException.Failed("leaf " + leaf + " is not a record", e);
-        }
+        return JsonCodec.parseRecord(ledger.leaf(leaf));
     }
 }

@@ -1,7 +1,7 @@
 package org.chancery.engine.rest;
 
+import static org.chancery.engine.json.JsonCodec.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -33,7 +33,6 @@ import org.operaton.bpm.engine.history.HistoricProcessInstance;
  */
 public final class RestCommandHandler {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern START = Pattern.compile("process-definition/key/([^/]+)/(?:start|submit-form)");
     private static final Pattern JOB = Pattern.compile("job/([^/]+)/(execute|retries)");
     private static final Pattern TASK = Pattern.compile("task/([^/]+)/(claim|unclaim|complete|submit-form)");

@@ -1,6 +1,6 @@
 package org.chancery.engine.rest;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static org.chancery.engine.json.JsonCodec.JSON;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,6 @@ import org.slf4j.LoggerFactory;
 record RestErrorResponse(int status, Optional<Integer> retryAfter, Map<String, Object> body) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestErrorResponse.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     static RestErrorResponse of(EngineException error, Locale locale) {
         Map<String, Object> body = body(error.getClass().getSimpleName(), error.code(), error.details(), locale);

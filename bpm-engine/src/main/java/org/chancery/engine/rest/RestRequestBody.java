@@ -1,8 +1,8 @@
 package org.chancery.engine.rest;
 
+import static org.chancery.engine.json.JsonCodec.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.HashMap;
@@ -22,7 +22,6 @@ record RestRequestBody(JsonNode json) {
     /** Maximum size of a JSON body; forms are far smaller. */
     static final int MAX_BYTES = 512 * 1024;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<String> FORBIDDEN_TYPES = Set.of("object", "file", "bytes", "serializable");
 
     /** Thrown for a rejected body, with an HTTP status. The message is a message code. */

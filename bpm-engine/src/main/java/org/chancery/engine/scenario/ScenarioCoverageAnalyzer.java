@@ -1,7 +1,7 @@
 package org.chancery.engine.scenario;
 
+import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelXmlParser;
 import org.chancery.engine.ScenarioService.Coverage;
@@ -31,7 +30,6 @@ import org.xml.sax.SAXException;
 /** Computes which elements, flows and rules of a set of files the records of a ledger cover. */
 final class ScenarioCoverageAnalyzer {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern ELEMENT =
             Pattern.compile("\\w+(Event|Task|Gateway|SubProcess)|task|subProcess|callActivity|transaction");
     private static final Set<String> REACHING = Set.of("started", "passed", "completed", "taken");
@@ -101,9 +99,9 @@ final class ScenarioCoverageAnalyzer {
 
     /** Also reads the private part, which holds oversized transition lists and withheld rule matches. */
     private static List<List<String>> reachedKeys(Leaf leaf, Optional<PrivatePart> part) {
-        JsonNode record = parseJson(leaf.publicPart());
-        JsonNode details = parseJson(part.map(PrivatePart::details).orElse(new byte[0]));
-        JsonNode withheld = parseJson(part.map(PrivatePart::withheld).orElse(new byte[0]));
+        JsonNode record = JsonCodec.parse(leaf.publicPart());
+        JsonNode details = JsonCodec.parse(part.map(PrivatePart::details).orElse(new byte[0]));
+        JsonNode withheld = JsonCodec.parse(part.map(PrivatePart::withheld).orElse(new byte[0]));
         JsonNode transitions = details.isArray() ? details : record.path("transitions");
         List<List<String>> keys = new ArrayList<>();
         for (int i = 0; i < transitions.size(); i++) {
@@ -120,13 +118,5 @@ final class ScenarioCoverageAnalyzer {
                     .forEach(rule -> keys.add(List.of(decision.path("model").asText(), rule.asText())));
         }
         return keys;
-    }
-
-    private static JsonNode parseJson(byte[] json) {
-        try {
-            return JSON.readTree(json);
-        } catch (IOException e) {
-            throw new EngineException.Failed("a leaf is not a record", e);
-        }
     }
 }

@@ -11,7 +11,6 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.register.RegisterRepository;
@@ -49,7 +48,7 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
         if (transactions.run(connection -> isNew(connection, name, codes))) {
             BusinessTransition added = addedTransition(name).with("jurisdictions", codes);
             shard.withSubmissionsPaused(() ->
-                    ActorContext.runAs(administrator, () -> transactions.run(tx -> register(tx, name, codes, added))));
+                    transactions.runAs(administrator, tx -> register(tx, name, codes, added)));
         }
     }
 

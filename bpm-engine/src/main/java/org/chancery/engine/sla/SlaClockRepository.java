@@ -1,7 +1,6 @@
 package org.chancery.engine.sla;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import org.chancery.engine.json.JsonCodec;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -12,9 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaService.Limit;
 import org.chancery.engine.SlaService.Pause;
@@ -23,7 +20,6 @@ import org.chancery.engine.persistence.Jdbc;
 /** Accesses {@code CH_CLOCK} and the clock columns of {@code CH_CASE} that lists read. */
 final class SlaClockRepository {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
      * A case's stored clock.
@@ -79,8 +75,8 @@ final class SlaClockRepository {
                         : "update CH_CLOCK set FROM_ = ?, LIMITS_ = ?, PAUSES_ = ?, EXTENDED_ = ?, PROVISIONAL_ = ?,"
                                 + " PROMISED_TOLD_AT_ = ?, STATUTORY_TOLD_AT_ = ?, NEXT_AT_ = ? where CASE_NUMBER_ = ?",
                 history.from(),
-                serialize(history.policy()),
-                serialize(history.pauses()),
+                JsonCodec.write(history.policy()),
+                JsonCodec.write(history.pauses()),
                 history.extended() ? 1 : 0,
                 dates.provisional() ? 1 : 0,
                 history.escalated().get(Limit.PROMISED),
@@ -148,30 +144,12 @@ final class SlaClockRepository {
                 Map.copyOf(escalated));
     }
 
-    private static String serialize(List<Pause> pauses) {
-        return pauses.stream()
-                .map(pause -> pause.reason() + " " + pause.from() + " " + pause.until())
-                .collect(Collectors.joining("\n"));
-    }
-
     private static Pause parsePause(String line) {
         String[] parts = line.split(" ");
         return new Pause(SlaPolicy.PauseReason.valueOf(parts[0]), Instant.parse(parts[1]), Instant.parse(parts[2]));
     }
 
-    private static String serialize(SlaPolicy policy) {
-        try {
-            return JSON.writeValueAsString(policy);
-        } catch (JsonProcessingException e) {
-            throw new EngineException.Failed("cannot serialise the SLA policy", e);
-        }
-    }
-
     private static SlaPolicy parsePolicy(String text) {
-        try {
-            return JSON.readValue(text, SlaPolicy.class);
-        } catch (JsonProcessingException e) {
-            throw new EngineException.Failed("cannot parse the SLA policy", e);
-        }
+        return JsonCodec.read(text, SlaPolicy.class);
     }
 }

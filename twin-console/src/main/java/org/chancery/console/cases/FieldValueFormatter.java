@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record FieldValueFormatter(Map<String, String> texts, Function<String, String> messages) {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
     /** Matches monetary amounts by their two decimals; numbers without decimals are often identifiers. */
     private static final Pattern AMOUNT = Pattern.compile("-?\\d{4,15}\\.\\d{2}");
 

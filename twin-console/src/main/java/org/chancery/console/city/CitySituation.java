@@ -34,7 +34,7 @@ record CitySituation(
         List<CityCaseService.Effect> effects,
         long ledgerSize) {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
     private static final int MAX_EFFECTS = 50;
 
     static CitySituation load(CityMapSnapshotCache snapshots, Engine engine, Actor actor, Optional<Instant> asOf) {

@@ -8,7 +8,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** An element rendered by a JavaScript module in {@code console/city}. Only changed state is sent to it. */
 abstract class ClientRenderedComponent extends HtmlComponent {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     private final String module;
     private final transient Map<String, Object> sent = new HashMap<>();

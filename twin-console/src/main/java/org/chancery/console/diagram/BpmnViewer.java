@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 @JsModule("./diagram/chancery-diagram.js")
 public class BpmnViewer extends Component {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
     private static final String ELEMENT = "element.";
     private static final Pattern LAID_OUT = Pattern.compile("<([\\w.-]+:)?BPMNPlane\\b");
 

@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record FormSectionWriter(String key, Optional<JsonNode> schema, ManualMessages messages) {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
     private static final int MAX_FIELDS = 500;
 
     static FormSectionWriter parse(String file, String content, ManualMessages messages) {

@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** A list too large for memory, compressed in a temporary file. Add all items first, then read them once. */
 final class DiskSpool<T> implements AutoCloseable {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     private final Class<T> type;
     private final FileChannel file;

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 @JsModule("./form/typed-input.js") // listed so that the build detects changes to it
 public class CaseForm extends Component {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
     private static final List<String> MESSAGE_KEYS = List.of(
             "required",
             "pattern",

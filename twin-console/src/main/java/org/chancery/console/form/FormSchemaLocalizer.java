@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Applies a model's texts to its form-js schema. */
 public final class FormSchemaLocalizer {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     private FormSchemaLocalizer() {}
 

@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("chancery-draft")
 public class TaskDraftControl extends Component implements HasComponents {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     /** The JSON values of an untouched field. */
     private static final Set<String> BLANK = Set.of("null", "\"\"", "[]", "false");

@@ -31,7 +31,7 @@ class LedgerEntryList extends Div {
     private static final int MAX_ENTRIES = 200;
 
     private static final int MAX_SUMMARY_ITEMS = 5;
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     private final transient Ledger ledger;
     private final transient ShardUrls shard;

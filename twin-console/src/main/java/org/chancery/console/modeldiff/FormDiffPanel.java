@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Shows the grouped fields of one revision of a form. Changed fields are highlighted and show their rules. */
 class FormDiffPanel extends Div {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
     private static final int MAX_FIELDS = 500;
 
     private final transient Map<String, String> texts;

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 class WitnessMetrics implements MeterBinder {
 
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     private final Ledger ledger;
     private final Tags shard;

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class FederatedAccounts {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     /** Limited because the whole account is stored in a cookie. */
     private static final int MAX_NAME_LENGTH = 80;

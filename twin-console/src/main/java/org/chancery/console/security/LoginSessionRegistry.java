@@ -25,7 +25,7 @@ public final class LoginSessionRegistry {
 
     private static final String TOPIC = "sessions";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     /** Keyed by HTTP session id: a login has several sessions if its cookie was copied. */
     private final Map<String, LocalSession> localSessions = new ConcurrentHashMap<>();

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Localises the browser's messages about lost connections and sessions, and configures reconnection. */
 public final class SessionMessages implements VaadinServiceInitListener {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     /** Another node takes over within a second or two. */
     private static final int RECONNECT_INTERVAL_MILLIS = 1_000;

@@ -27,7 +27,7 @@ final class NgsiJson {
 
     private static final int MAX_DEPTH = 16;
     private static final int MAX_URI_LENGTH = 256;
-    private static final JsonMapper MAPPER = new JsonMapper();
+    private static final JsonMapper MAPPER = JsonMapper.shared();
     private static final JsonMapper STRICT_MAPPER = new JsonMapper(JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .streamReadConstraints(StreamReadConstraints.builder()

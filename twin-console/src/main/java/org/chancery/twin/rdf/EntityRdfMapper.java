@@ -21,7 +21,7 @@ final class EntityRdfMapper {
 
     private static final RDFDatatype WKT = TypeMapper.getInstance().getSafeTypeByName(RdfVocabulary.GEO + "wktLiteral");
     private static final String GEOMETRY_SUFFIX = ":geometry";
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     private static final Set<String> SENSORS = Set.of(
             CityVocabulary.DETECTOR,

@@ -17,7 +17,6 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseKeyProvider;
@@ -49,8 +48,7 @@ record DefaultRatingService(
             new CaseKeyProvider(keys).getOrCreate(List.of(actor.personId()));
         }
         shard.replicateModels();
-        ActorContext.runAs(
-                actor, () -> transactions.run(connection -> rate(connection, actor, caseNumber, grade, personal)));
+        transactions.runAs(actor, connection -> rate(connection, actor, caseNumber, grade, personal));
     }
 
     private static Map<String, String> validatePersonalFields(String comment, String phone) {
