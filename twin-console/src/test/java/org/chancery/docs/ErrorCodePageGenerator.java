@@ -3,7 +3,7 @@ package org.chancery.docs;
 import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Generates the error code reference from every module's {@code messages_en.properties}. A key is an error code, except
- * in bundles below a {@code console} package: those hold screen texts, and error codes only under {@code api.}.
+ * Generates the error code reference from every module's {@code messages_en.properties}. Every key before a line
+ * {@code # Screens} is an error code. In bundles below a {@code console} package, only keys under {@code api.} are.
  */
 final class ErrorCodePageGenerator {
 
@@ -65,9 +65,7 @@ final class ErrorCodePageGenerator {
 
     private static Map<String, String> messages(Path file) throws IOException {
         Properties bundle = new Properties();
-        try (Reader in = Files.newBufferedReader(file)) {
-            bundle.load(in);
-        }
+        bundle.load(new StringReader(Files.readString(file).split("(?m)^# Screens$", 2)[0]));
         String prefix = MainSources.relativePath(file).contains("/console/") ? API_PREFIX : "";
         Map<String, String> messages = new TreeMap<>();
         bundle.stringPropertyNames().stream()
