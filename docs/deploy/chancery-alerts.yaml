@@ -14,7 +14,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is unreachable. The cluster tolerates fewer failures until it returns."
       - alert: ChanceryShardAway
-        expr: chancery_shards_away > 0
+        expr: chancery_shards_unavailable > 0
         for: 5m
         labels: {severity: ticket}
         annotations:
@@ -35,7 +35,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} and another node derived different states from the same ledger. See the Audit page."
       - alert: ChanceryDatabaseNotCompared
-        expr: chancery_comparison_age_seconds > 3600
+        expr: chancery_integrity_scan_age_seconds > 3600
         for: 5m
         labels: {severity: ticket}
         annotations:
@@ -63,13 +63,13 @@ groups:
         annotations:
           summary: "No witness is issuing conformance statements. Closed cases are waiting for certification."
       - alert: ChanceryDiskSoonFull
-        expr: chancery_disk_free_bytes < 4 * chancery_disk_floor_bytes
+        expr: chancery_disk_free_bytes < 4 * chancery_disk_min_free_bytes
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} is low on disk space and will stop recording below chancery.disk-floor."
+          summary: "{{ $labels.instance }} is low on disk space and will stop recording below chancery.min-free-disk."
       - alert: ChanceryDevicesHeldBack
-        expr: avg_over_time(chancery_intake_waiting[5m]) > 0.8 * chancery_intake_room
+        expr: avg_over_time(chancery_ingest_pending[5m]) > 0.8 * chancery_ingest_capacity
         for: 5m
         labels: {severity: ticket}
         annotations:
@@ -87,7 +87,7 @@ groups:
         annotations:
           summary: "The 99th percentile of commit latency exceeds one second. Check chancery_commit_quorum_seconds for slow voters."
       - alert: ChanceryUnknownOutcomes
-        expr: increase(chancery_commits_refused_total{reason="unknown-outcome"}[10m]) > 0
+        expr: increase(chancery_commits_rejected_total{reason="unknown-outcome"}[10m]) > 0
         labels: {severity: ticket}
         annotations:
           summary: "The quorum was lost during a commit, and clients received an unknown outcome."

@@ -19,7 +19,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param user the twin's user name at an external broker
  * @param passwordFile file whose first line is that user's password
  * @param skew maximum difference between a message's timestamp and its arrival
- * @param room maximum number of queued messages before backpressure applies
+ * @param queueCapacity maximum number of queued messages before backpressure applies
  */
 @ConfigurationProperties("chancery.city.broker")
 public record BrokerProperties(
@@ -31,7 +31,7 @@ public record BrokerProperties(
         @DefaultValue("chancery") String user,
         Path passwordFile,
         @DefaultValue("2m") Duration skew,
-        @DefaultValue("20000") int room) {
+        @DefaultValue("20000") int queueCapacity) {
 
     private static final int MQTT_TLS_PORT = 8883;
 
@@ -53,6 +53,6 @@ public record BrokerProperties(
                         : new IngestConfig.Embedded(
                                 host, port, certificateFile.map(chain -> new IngestConfig.Identity(chain, key))),
                 skew,
-                room);
+                queueCapacity);
     }
 }

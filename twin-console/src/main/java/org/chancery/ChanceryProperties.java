@@ -19,9 +19,9 @@ import org.springframework.util.unit.DataSize;
  *     {@code calendars} in the data directory, if it exists
  * @param voters the voters in this process
  * @param database the engine database
- * @param strangers per-address rate limit for anonymous receipt requests
+ * @param anonymousRateLimit per-address rate limit for anonymous receipt requests
  * @param signatures signature algorithms in addition to Ed25519
- * @param diskFloor free space on the data directory's fullest disk below which writes stop; 0 disables the check
+ * @param minFreeDisk free space on the data directory's fullest disk below which writes stop; 0 disables the check
  * @param operatorToken file whose first line is the token required to read {@code /actuator/prometheus}; default
  *     {@code node.token} in the data directory, created on first start
  * @param withDatabase whether to start a log-only node as a standby, so that its console can be used for a membership
@@ -37,9 +37,9 @@ public record ChanceryProperties(
         @DefaultValue("") Path calendars,
         @DefaultValue Voters voters,
         @DefaultValue Database database,
-        @DefaultValue AnonymousRateLimit strangers,
+        @DefaultValue AnonymousRateLimit anonymousRateLimit,
         @DefaultValue Signatures signatures,
-        @DefaultValue("512MB") DataSize diskFloor,
+        @DefaultValue("512MB") DataSize minFreeDisk,
         @DefaultValue("") Path operatorToken,
         @DefaultValue("false") boolean withDatabase,
         @DefaultValue("false") boolean directDeployment) {
@@ -70,7 +70,7 @@ public record ChanceryProperties(
         public AnonymousRateLimit {
             if (burst < 1 || perMinute < 1) {
                 throw new IllegalArgumentException(
-                        "chancery.strangers.burst and chancery.strangers.per-minute must be 1 or more");
+                        "chancery.anonymous-rate-limit.burst and .per-minute must be 1 or more");
             }
         }
     }
@@ -81,13 +81,13 @@ public record ChanceryProperties(
      *
      * @param records algorithm with which this node signs its records, using its own key: {@code none},
      *     {@code ed25519}, {@code p256} or {@code sm2}; may change at any restart
-     * @param further additional checkpoint algorithms: {@code p-256}, {@code sm2} or both; each has its own key and
+     * @param additional additional checkpoint algorithms: {@code p-256}, {@code sm2} or both; each has its own key and
      *     adds a signature line
      * @param token the PKCS#11 token that holds a non-exportable P-256 key
      */
     public record Signatures(
             @DefaultValue("none") RecordSignatures records,
-            @DefaultValue Set<SigningConfig.Algorithm> further,
+            @DefaultValue Set<SigningConfig.Algorithm> additional,
             @DefaultValue Token token) {}
 
     /** The algorithm with which a node signs its records. */

@@ -150,7 +150,7 @@ public final class ClusterCommand {
 
     /** Reads the signing settings from this command's environment, which the nodes inherit. */
     private static SigningConfig signingConfig() {
-        String additional = System.getenv().getOrDefault("CHANCERY_SIGNATURES_FURTHER", "");
+        String additional = System.getenv().getOrDefault("CHANCERY_SIGNATURES_ADDITIONAL", "");
         Set<SigningConfig.Algorithm> algorithms = Stream.of(additional.split("[, ]+"))
                 .filter(name -> !name.isBlank())
                 .map(name -> SigningConfig.Algorithm.valueOf(

@@ -136,7 +136,7 @@ class ConsoleConfiguration {
 
     @Bean
     AnonymousRateLimiter strangersPace(ChanceryProperties properties, Clock clock) {
-        ChanceryProperties.AnonymousRateLimit limit = properties.strangers();
+        ChanceryProperties.AnonymousRateLimit limit = properties.anonymousRateLimit();
         return new AnonymousRateLimiter(limit.burst(), limit.perMinute(), clock);
     }
 

@@ -86,7 +86,7 @@ class NodeConfiguration {
 
     @Bean
     static DiskSpace diskSpace(DataDirectory folder, ChanceryProperties properties) {
-        return DiskSpace.of(folder.path(), properties.diskFloor().toBytes());
+        return DiskSpace.of(folder.path(), properties.minFreeDisk().toBytes());
     }
 
     /** @param readable injected only so that configuration errors are reported before a voter starts */
@@ -109,7 +109,7 @@ class NodeConfiguration {
         private DiskFullException(Path directory, DiskSpace disk) {
             super("The disk of " + directory + " is nearly full: " + disk.describe()
                     + ". Nothing was started; free some space, choose another directory with --data, or lower the limit"
-                    + " (CHANCERY_DISKFLOOR).");
+                    + " (CHANCERY_MINFREEDISK).");
         }
     }
 
@@ -128,7 +128,7 @@ class NodeConfiguration {
     }
 
     private static SigningConfig signingConfig(ChanceryProperties.Signatures settings) {
-        return new SigningConfig(settings.further(), token(settings.token()));
+        return new SigningConfig(settings.additional(), token(settings.token()));
     }
 
     private static Optional<SigningConfig.Token> token(ChanceryProperties.Token token) {

@@ -83,11 +83,11 @@ class KeysCommandIT {
 
         CommandResult noLine = run(Locale.ENGLISH, "rotate", "--line", "sm2", "--as", clerk);
         assertThat(noLine.code).isEqualTo(2);
-        assertThat(noLine.err).contains("The key was not changed").contains("chancery.signatures.further");
+        assertThat(noLine.err).contains("The key was not changed").contains("chancery.signatures.additional");
         CommandResult noToken = run(Locale.ENGLISH, "rotate", "--line", "p-256", "--label", "log-2", "--as", clerk);
         assertThat(noToken.err).contains("The key was not changed").contains("no token is configured");
 
-        String sm2 = "--chancery.signatures.further=sm2";
+        String sm2 = "--chancery.signatures.additional=sm2";
         CommandResult begun = run(Locale.ENGLISH, "begin", "--line", "sm2", "--as", clerk, sm2);
         assertThat(begun.code).as(begun.err).isZero();
         assertThat(Files.readAllLines(data.resolve("log.vkey"))).hasSize(2);

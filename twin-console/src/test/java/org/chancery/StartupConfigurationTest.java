@@ -48,13 +48,13 @@ class StartupConfigurationTest {
 
     @Test
     void anonymousRateLimitIsConfigurable() {
-        assertThat(properties().strangers()).isEqualTo(new ChanceryProperties.AnonymousRateLimit(120, 120));
-        assertThat(properties("chancery.strangers.burst", "9", "chancery.strangers.per-minute", "7")
-                        .strangers())
+        assertThat(properties().anonymousRateLimit()).isEqualTo(new ChanceryProperties.AnonymousRateLimit(120, 120));
+        assertThat(properties("chancery.anonymous-rate-limit.burst", "9", "chancery.anonymous-rate-limit.per-minute", "7")
+                        .anonymousRateLimit())
                 .isEqualTo(new ChanceryProperties.AnonymousRateLimit(9, 7));
-        assertThatThrownBy(() -> properties("chancery.strangers.burst", "0"))
+        assertThatThrownBy(() -> properties("chancery.anonymous-rate-limit.burst", "0"))
                 .rootCause()
-                .hasMessageContaining("chancery.strangers.burst");
+                .hasMessageContaining("chancery.anonymous-rate-limit.burst");
     }
 
     private ChanceryProperties properties(String... more) {

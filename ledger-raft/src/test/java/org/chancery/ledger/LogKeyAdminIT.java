@@ -304,7 +304,7 @@ class LogKeyAdminIT {
         LedgerNodeConfig without = config.withSigning(SigningConfig.ED25519_ONLY);
         assertThatThrownBy(() ->
                         LogKeyAdmin.rotate(without, line, new LogKeyAdmin.Reason.Routine(), List.of(clerk), CLOCK))
-                .hasMessageContaining("chancery.signatures.further");
+                .hasMessageContaining("chancery.signatures.additional");
         assertThat(data.resolve("log.p-256.next")).doesNotExist();
         LedgerNodeConfig both = config;
         String first = Files.readAllLines(data.resolve("log.vkey")).getLast();
@@ -372,7 +372,7 @@ class LogKeyAdminIT {
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining("chancery keys begin --line p-256");
         assertThatThrownBy(() -> LogKeyAdmin.addAlgorithm(without, SigningConfig.Algorithm.P256, List.of(clerk), CLOCK))
-                .hasMessageContaining("chancery.signatures.further");
+                .hasMessageContaining("chancery.signatures.additional");
         LogKeyAdmin.ChangeResult change =
                 LogKeyAdmin.addAlgorithm(config, SigningConfig.Algorithm.P256, List.of(clerk), CLOCK);
         assertThat(change.entries()).containsExactly(2L);

@@ -147,9 +147,9 @@ class DevicesIT {
         assertThat(page.locator("#device .tag")).hasText("Revoked");
 
         MeterRegistry meters = console.bean(MeterRegistry.class);
-        assertThat(meters.get("chancery.intake.readings").functionCounter().count())
+        assertThat(meters.get("chancery.ingest.readings").functionCounter().count())
                 .isEqualTo(2);
-        assertThat(meters.get("chancery.intake.room").gauge().value()).isEqualTo(20_000);
+        assertThat(meters.get("chancery.ingest.capacity").gauge().value()).isEqualTo(20_000);
     }
 
     @Test

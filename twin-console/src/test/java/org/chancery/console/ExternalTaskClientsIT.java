@@ -95,7 +95,7 @@ class ExternalTaskClientsIT {
                 "--spring.profiles.active=demo",
                 "--chancery.data=" + data,
                 "--chancery.direct-deployment=true",
-                "--chancery.login.record-each=200ms");
+                "--chancery.login.audit-interval=200ms");
         engine = application.getBean(Engine.class);
         rest = "http://localhost:" + application.getEnvironment().getProperty("local.server.port") + "/engine-rest";
         String hash = application.getBean(PasswordEncoder.class).encode(ConsoleFixture.PASSWORD);

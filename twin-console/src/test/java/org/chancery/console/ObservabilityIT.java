@@ -189,7 +189,7 @@ class ObservabilityIT {
         assertThat(metrics).contains("jvm_memory_used_bytes", "process_cpu_usage", "http_server_requests_seconds");
         assertThat(metricValue("chancery_leader")).isEqualTo(1);
         assertThat(metricValue("chancery_commit_seconds_count")).isPositive();
-        assertThat(metricValue("chancery_disk_floor_bytes")).isEqualTo(FLOOR);
+        assertThat(metricValue("chancery_disk_min_free_bytes")).isEqualTo(FLOOR);
     }
 
     @Test
@@ -214,7 +214,7 @@ class ObservabilityIT {
     @Test
     void nodeWithoutAQuorumIsLiveButNotReady() throws Exception {
         String task = submit("乌鲁木齐沙枣软件有限公司");
-        String rejectionMetric = "chancery_commits_refused_total\\{reason=\"no-quorum\"}";
+        String rejectionMetric = "chancery_commits_rejected_total\\{reason=\"no-quorum\"}";
         double rejected = metricValue(rejectionMetric);
         awaitQuorum();
         LedgerNode quorum = application.getBean(LedgerNode.class);

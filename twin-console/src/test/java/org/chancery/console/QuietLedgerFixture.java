@@ -20,7 +20,7 @@ import org.chancery.engine.fixtures.RetryingClient;
 public final class QuietLedgerFixture {
 
     /** A setting that defers login records until the node stops. */
-    static final String DEFER_LOGIN_RECORDS = "chancery.login.record-each=1d";
+    static final String DEFER_LOGIN_RECORDS = "chancery.login.audit-interval=1d";
 
     private static final RetryingClient RETRY = new RetryingClient(Duration.ofSeconds(60));
 

@@ -189,7 +189,7 @@ class ShardsBrowserIT {
         assertThat(operator.getOnce("actuator/health").body()).contains("\"west\":\"NOT_RUNNING\"", "OUT_OF_SERVICE");
         assertThat(operator.get("actuator/prometheus").body())
                 .contains(
-                        "chancery_shards_away 1.0",
+                        "chancery_shards_unavailable 1.0",
                         "chancery_cases_open 0.0",
                         "chancery_cases_open{shard=\"east\"} 1.0",
                         "chancery_deviations{shard=\"east\",witness=");

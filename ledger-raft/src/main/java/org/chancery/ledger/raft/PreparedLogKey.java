@@ -73,7 +73,7 @@ record PreparedLogKey(
         }
         if (!config.signing().additional().contains(algorithm)) {
             throw rejection("the log is not configured to sign with " + slot.label()
-                    + " (chancery.signatures.further). Use the settings that the node is started with");
+                    + " (chancery.signatures.additional). Use the settings that the node is started with");
         }
         LogKeyFiles files = new LogKeyFiles(config.data(), slot);
         if (reason instanceof LogKeyAdmin.Reason.Routine && files.isInToken()) {

@@ -82,7 +82,7 @@ public final class SigningAlgorithmChange {
         KeyChangeAuthorization change = KeyChangeAuthorization.of(config.origin(), files.officersFile(), officers, 1);
         rotation.requireLog();
         if (!isConfigured(config.signing(), algorithm)) {
-            throw rejection("the settings do not enable this algorithm (chancery.signatures.further)");
+            throw rejection("the settings do not enable this algorithm (chancery.signatures.additional)");
         }
         if (files.pending().isEmpty()) {
             LogKeyRotation.requireAnnounced(config.data());

@@ -49,7 +49,7 @@ class CityMapComponent extends ClientRenderedComponent {
                 .addEventListener(
                         "city-leave",
                         event -> location.get().without(Param.VIEW).navigate());
-        // A wall display has no user input. This request extends its login, up to chancery.login.longest.
+        // A wall display has no user input. This request extends its login, up to chancery.login.max-lifetime.
         getElement().addEventListener("city-stay", event -> {});
     }
 

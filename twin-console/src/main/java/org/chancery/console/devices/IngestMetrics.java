@@ -23,21 +23,21 @@ public class IngestMetrics implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        gauge(registry, "taking", "1 while this node accepts messages", status -> status.accepting() ? 1 : 0);
-        gauge(registry, "waiting", "Messages that are not committed yet", Status::pending);
-        gauge(registry, "room", "Queue size at which backpressure is applied to devices", Status::capacity);
+        gauge(registry, "accepting", "1 while this node accepts messages", status -> status.accepting() ? 1 : 0);
+        gauge(registry, "pending", "Messages that are not committed yet", Status::pending);
+        gauge(registry, "capacity", "Queue size at which backpressure is applied to devices", Status::capacity);
         counter(registry, "readings", "Readings committed", Status::readings);
         counter(registry, "faults", "Messages that were lost, rejected or affected by clock skew", Status::faults);
     }
 
     private void gauge(MeterRegistry registry, String name, String description, ToDoubleFunction<Status> value) {
-        Gauge.builder("chancery.intake." + name, twin, orZero(value))
+        Gauge.builder("chancery.ingest." + name, twin, orZero(value))
                 .description(description)
                 .register(registry);
     }
 
     private void counter(MeterRegistry registry, String name, String description, ToDoubleFunction<Status> value) {
-        FunctionCounter.builder("chancery.intake." + name, twin, orZero(value))
+        FunctionCounter.builder("chancery.ingest." + name, twin, orZero(value))
                 .description(description)
                 .register(registry);
     }

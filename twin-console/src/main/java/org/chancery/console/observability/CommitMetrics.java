@@ -24,7 +24,7 @@ class CommitMetrics implements MeterBinder {
     private static final List<String> REASONS = List.of(
             "no-quorum", "not-current", "disk-full", "diverged", "unknown-outcome", "record-too-large", "failed");
 
-    private static final String REJECTED_METRIC = "chancery.commits.refused";
+    private static final String REJECTED_METRIC = "chancery.commits.rejected";
 
     private final Engine engine;
 

@@ -22,7 +22,7 @@ public class DiskMetrics implements MeterBinder {
                 .description("Free space on the fullest disk")
                 .baseUnit("bytes")
                 .register(registry);
-        Gauge.builder("chancery.disk.floor", disk, DiskSpace::minFree)
+        Gauge.builder("chancery.disk.min.free", disk, DiskSpace::minFree)
                 .description("Free space below which writes stop")
                 .baseUnit("bytes")
                 .register(registry);

@@ -61,7 +61,7 @@ class NodeMetrics implements MeterBinder {
                 registry,
                 node -> toNumber(node.ledger().status().quorum()));
         gauge(
-                "chancery.person.keys.quorum",
+                "chancery.subject.keys.quorum",
                 "",
                 "1 if the subject key store has a quorum",
                 registry,
@@ -93,7 +93,7 @@ class NodeMetrics implements MeterBinder {
                         .filter(other -> !other.isConsistent())
                         .count());
         gauge(
-                "chancery.comparison.age",
+                "chancery.integrity.scan.age",
                 "seconds",
                 "Time since the last full comparison with the ledger, or since start-up",
                 registry,

@@ -38,7 +38,7 @@ class ShardMetrics implements MeterBinder, AutoCloseable {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        Gauge.builder("chancery.shards.away", this::countNotRunning)
+        Gauge.builder("chancery.shards.unavailable", this::countNotRunning)
                 .description("Shards that do not run on this node")
                 .register(registry);
         Set<String> bound = new HashSet<>();

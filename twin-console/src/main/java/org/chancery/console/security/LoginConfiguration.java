@@ -79,7 +79,7 @@ class LoginConfiguration {
                 new FederatedAccounts(settings.provider()),
                 new LoginRevocationList(others, ticket -> hasEnded(logins, ticket), clock, idle),
                 clock,
-                new LoginTicketService.Limits(idle, settings.longest()),
+                new LoginTicketService.Limits(idle, settings.maxLifetime()),
                 environment.acceptsProfiles(Profiles.of("demo")));
     }
 
@@ -98,13 +98,13 @@ class LoginConfiguration {
     @Bean
     LoginSessionRegistry openLogins(
             LoginTicketService tickets, PeerBroadcaster others, LoginAuditBuffer journal, LoginProperties settings) {
-        return new LoginSessionRegistry(tickets, others, journal, settings.atOnce());
+        return new LoginSessionRegistry(tickets, others, journal, settings.maxSessions());
     }
 
     @Bean
     LoginMaintenanceScheduler loginRounds(
             LoginAuditBuffer journal, LoginSessionRegistry open, LoginProperties settings) {
-        return new LoginMaintenanceScheduler(journal, open, settings.recordEach());
+        return new LoginMaintenanceScheduler(journal, open, settings.auditInterval());
     }
 
     @Bean

@@ -15,23 +15,23 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Login settings, under {@code chancery.login.*}. Keep them equal on all nodes. The idle timeout is
  * {@code server.servlet.session.timeout}, by default 30 minutes.
  *
- * @param longest maximum session lifetime regardless of activity
- * @param atOnce maximum sessions per user across all nodes; a further login ends the least recently used; 0 means no
+ * @param maxLifetime maximum session lifetime regardless of activity
+ * @param maxSessions maximum sessions per user across all nodes; a further login ends the least recently used; 0 means no
  *     limit, as in the demo, whose accounts are shared
- * @param recordEach interval for recording logins in the ledger; failures are recorded every fifth time
+ * @param auditInterval interval for recording logins in the ledger; failures are recorded every fifth time
  * @param provider an identity provider in addition to local accounts
  */
 @ConfigurationProperties("chancery.login")
 public record LoginProperties(
-        @DefaultValue("12h") Duration longest,
-        @DefaultValue("5") int atOnce,
-        @DefaultValue("1m") Duration recordEach,
+        @DefaultValue("12h") Duration maxLifetime,
+        @DefaultValue("5") int maxSessions,
+        @DefaultValue("1m") Duration auditInterval,
         @DefaultValue Provider provider) {
 
     public LoginProperties {
-        require(longest.toMinutes() >= 1, "longest must be a minute or more");
-        require(atOnce >= 0, "at-once must be 0 or more");
-        require(recordEach.toMillis() >= 100, "record-each must be 100ms or more");
+        require(maxLifetime.toMinutes() >= 1, "max-lifetime must be a minute or more");
+        require(maxSessions >= 0, "max-sessions must be 0 or more");
+        require(auditInterval.toMillis() >= 100, "audit-interval must be 100ms or more");
     }
 
     /**
