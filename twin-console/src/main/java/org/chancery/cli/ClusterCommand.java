@@ -153,7 +153,7 @@ final class ClusterCommand extends ServerCommand {
 
     /** Reads the signing settings from this command's environment, which the nodes inherit. */
     private static SigningConfig signingConfig() {
-        String additional = System.getenv().getOrDefault("CHANCERY_SIGNATURES_FURTHER", "");
+        String additional = System.getenv().getOrDefault("CHANCERY_SIGNATURES_ADDITIONAL", "");
         Set<SigningConfig.Algorithm> algorithms = Stream.of(additional.split("[, ]+"))
                 .filter(name -> !name.isBlank())
                 .map(name -> SigningConfig.Algorithm.valueOf(

@@ -82,11 +82,11 @@ class KeysCommandIT {
 
         CommandResult noLine = run(Locale.ENGLISH, "rotate", "--algorithm", "sm2", "--officer", clerk);
         assertThat(noLine.code).isEqualTo(2);
-        assertThat(noLine.err).contains("The key was not changed").contains("chancery.signatures.further");
+        assertThat(noLine.err).contains("The key was not changed").contains("chancery.signatures.additional");
         CommandResult noToken = run(Locale.ENGLISH, "rotate", "--algorithm", "p-256", "--label", "log-2", "--officer", clerk);
         assertThat(noToken.err).contains("The key was not changed").contains("no token is configured");
 
-        String sm2 = "--set=chancery.signatures.further=sm2";
+        String sm2 = "--set=chancery.signatures.additional=sm2";
         CommandResult begun = run(Locale.ENGLISH, "add-algorithm", "--algorithm", "sm2", "--officer", clerk, sm2);
         assertThat(begun.code).as(begun.err).isZero();
         assertThat(Files.readAllLines(data.resolve("log.vkey"))).hasSize(2);

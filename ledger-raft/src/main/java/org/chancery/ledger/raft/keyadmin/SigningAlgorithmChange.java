@@ -46,7 +46,7 @@ final class SigningAlgorithmChange {
         KeyChangeAuthorization change = KeyChangeAuthorization.of(config.origin(), files.officersFile(), officers, 1);
         rotation.requireLog();
         if (!SigningKeyPreconditions.isConfigured(config.signing(), algorithm)) {
-            throw rejection("the settings do not enable this algorithm (chancery.signatures.further)");
+            throw rejection("the settings do not enable this algorithm (chancery.signatures.additional)");
         }
         if (files.pending().isEmpty()) {
             SigningKeyPreconditions.requireAnnounced(config.data());
