@@ -54,7 +54,7 @@ final class KeysCommand {
     /** The officers who authorise a command. */
     static class OfficerOptions {
         @Option(
-                names = {"--officer", "--as"},
+                names = "--officer",
                 paramLabel = "NAME=FILE",
                 required = true,
                 description = "An authorising officer's name and key file.")
@@ -67,7 +67,7 @@ final class KeysCommand {
         CommandSpec spec;
 
         @Option(
-                names = {"--algorithm", "--line"},
+                names = "--algorithm",
                 paramLabel = "NAME",
                 description = "An additional signature algorithm: `p-256` or `sm2`.")
         String algorithm;
@@ -159,13 +159,13 @@ final class KeysCommand {
         }
     }
 
-    @Command(name = "add-algorithm", aliases = "begin", description = "Start signing with `--algorithm` as well.")
+    @Command(name = "add-algorithm",  description = "Start signing with `--algorithm` as well.")
     void addAlgorithm(@Mixin AlgorithmOptions key) throws IOException {
         SigningConfig.Algorithm added = key.additionalAlgorithm();
         change("keys.done.add", "keys.next.add", config -> LogKeyAdmin.addAlgorithm(config, added, key.officers, clock));
     }
 
-    @Command(name = "remove-algorithm", aliases = "end", description = "Stop signing with `--algorithm`.")
+    @Command(name = "remove-algorithm",  description = "Stop signing with `--algorithm`.")
     void removeAlgorithm(@Mixin AlgorithmOptions key) throws IOException {
         SigningConfig.Algorithm removed = key.additionalAlgorithm();
         change(

@@ -1,6 +1,5 @@
 package org.chancery.console.account;
 
-import org.chancery.console.security.DemoAccounts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +16,7 @@ import org.chancery.engine.Actor;
  * @param organisation code of the user's organisation
  * @param roles system-wide roles
  * @param groups candidate groups whose tasks the user may claim
- * @param demo whether this is one of the {@link DemoAccounts}, which may sign in only under the demo profile
+ * @param demo whether this is one of the demo accounts, which may sign in only under the demo profile
  * @param providerSubject the user's {@code sub} at the identity provider; empty if not linked
  */
 public record UserAccount(

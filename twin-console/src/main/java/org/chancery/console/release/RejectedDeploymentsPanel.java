@@ -1,5 +1,6 @@
 package org.chancery.console.release;
 
+import org.chancery.console.workbench.ReleaseFormatter;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;

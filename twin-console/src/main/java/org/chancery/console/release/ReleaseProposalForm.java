@@ -1,5 +1,6 @@
 package org.chancery.console.release;
 
+import org.chancery.console.workbench.ReleaseFormatter;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Div;

@@ -1,5 +1,6 @@
 package org.chancery.console.release;
 
+import org.chancery.console.workbench.ReleaseFormatter;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;

@@ -1,6 +1,5 @@
 package org.chancery.console.workbench;
 
-import org.chancery.console.release.ReleaseFormatter;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;

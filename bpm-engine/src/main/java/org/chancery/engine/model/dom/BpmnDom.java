@@ -1,6 +1,5 @@
 package org.chancery.engine.model.dom;
 
-import org.chancery.engine.model.NamespaceRule;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,7 +13,7 @@ public final class BpmnDom {
 
     public static final String MODEL = "http://www.omg.org/spec/BPMN/20100524/MODEL";
 
-    /** The only supported extension namespace; {@link NamespaceRule} rejects others. */
+    /** The only supported extension namespace; {@code NamespaceRule} rejects others. */
     public static final String EXTENSIONS = "http://camunda.org/schema/1.0/bpmn";
 
     private BpmnDom() {}

@@ -25,7 +25,7 @@ import org.chancery.ledger.raft.transport.NodeFilesCodec;
 public record JoinRequestHandler(Path data, ClusterNodeRegistry nodes, VoterDirectory voterDirectory, GroupKeyManager keys) {
 
     /** The request topic; the payload is the node's name. */
-    static final String TOPIC = "admission";
+    public static final String TOPIC = "admission";
 
     /** In bytes. */
     private static final long MAX_FILE_BYTES = 2 << 20;

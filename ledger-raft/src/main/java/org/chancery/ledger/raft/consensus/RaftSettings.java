@@ -42,7 +42,7 @@ public record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts clust
     public static final RaftSettings DEFAULT = new RaftSettings(4_096);
 
     /** Size of a log segment; an entry of this size closes the open one (see {@code SubjectKeyChange.RollSegment}). */
-    static final int SEGMENT_BYTES = 512 * 1024;
+    public static final int SEGMENT_BYTES = 512 * 1024;
 
     /**
      * The leader retries a failing follower indefinitely, and faster than any election timeout. A voter that lost its

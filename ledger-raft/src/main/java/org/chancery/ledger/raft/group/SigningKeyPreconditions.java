@@ -51,11 +51,11 @@ public final class SigningKeyPreconditions {
                 throw settingsMismatch(
                         signatureAlgorithm,
                         "The settings enable %s signatures, which this log has not used so far",
-                        "begin");
+                        "add-algorithm");
             }
             if (!isConfigured(config.signing(), algorithm) && signs) {
                 throw settingsMismatch(
-                        signatureAlgorithm, "The log also signs with %s, but the settings no longer enable it", "end");
+                        signatureAlgorithm, "The log also signs with %s, but the settings no longer enable it", "remove-algorithm");
             }
         }
     }
@@ -66,7 +66,7 @@ public final class SigningKeyPreconditions {
                 problem.formatted(signatureAlgorithm.label().toUpperCase(Locale.ROOT))
                         + " (chancery.signatures.…). Verifiers that require it must learn of the change from an entry. Nothing"
                         + " was changed: revert the setting, or have an officer authorise it: ./chancery keys " + change
-                        + " --line " + signatureAlgorithm.label() + " --as NAME=FILE (docs/how-to/manage-keys.md).",
+                        + " --algorithm " + signatureAlgorithm.label() + " --officer NAME=FILE (docs/how-to/manage-keys.md).",
                 null);
     }
 

@@ -70,7 +70,7 @@ public final class AdditionalSigningKeys {
                 key,
                 hasEntries,
                 "Configure the previous key again (chancery.signatures.token.key and related settings). To use a new key"
-                        + " in the token, run ./chancery keys rotate --line p-256 --label LABEL");
+                        + " in the token, run ./chancery keys rotate --algorithm p-256 --label LABEL");
     }
 
     private void pin(LogKeyFiles files, String location, NoteSigner key, boolean hasEntries, String remedy) {
@@ -90,7 +90,7 @@ public final class AdditionalSigningKeys {
         return new LedgerException.Unavailable(
                 "The log has signed with " + algorithm.label().toUpperCase(Locale.ROOT) + ", but " + problem
                         + ". A new key that no entry announces would look forged. Nothing was changed: "
-                        + remedy + ", then start again. If no copy is left: ./chancery keys lost --line "
+                        + remedy + ", then start again. If no copy is left: ./chancery keys lost --algorithm "
                         + algorithm.label() + " (docs/how-to/manage-keys.md).",
                 null);
     }

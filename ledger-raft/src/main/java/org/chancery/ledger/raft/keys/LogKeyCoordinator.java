@@ -50,7 +50,7 @@ public final class LogKeyCoordinator implements AutoCloseable {
     private static final int MAX_INITIAL_SYNCS = 100;
 
     /** No entry. */
-    static final long NONE = -1;
+    public static final long NONE = -1;
 
     private final LogKeyFiles files;
     private final String origin;

@@ -13,7 +13,7 @@ import org.chancery.ledger.raft.storage.VoterDirectory;
 /** Allocates loopback ports for local voters. */
 public final class LoopbackPorts {
 
-    static final String HOST = "127.0.0.1";
+    public static final String HOST = "127.0.0.1";
 
     /** Below the ephemeral range, so that an outgoing connection cannot take the port first. */
     private static final int LAST_PORT = 32_767;

@@ -16,7 +16,7 @@ import org.chancery.ledger.verify.CanonicalParser;
 public record SideLedgerDirectory(VoterDirectory voter, String name) {
 
     /** Suffix of the file that marks a ledger as a shard. */
-    static final String SHARD_SUFFIX = ".shard";
+    public static final String SHARD_SUFFIX = ".shard";
 
     /** Lists the voter's side ledgers. */
     public static List<SideLedgerDirectory> list(VoterDirectory voter) {

@@ -346,7 +346,7 @@ class LogKeyAdminIT {
         assertThatThrownBy(() -> LedgerNode.start(both))
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining(file)
-                .hasMessageContaining("chancery keys lost --line p-256");
+                .hasMessageContaining("chancery keys lost --algorithm p-256");
         LogKeyAdmin.ChangeResult third =
                 LogKeyAdmin.rotate(both, line, new LogKeyAdmin.Reason.Lost(), List.of(clerk), CLOCK);
         String last = history().receipts().getLast();
@@ -367,7 +367,7 @@ class LogKeyAdminIT {
         LedgerNodeConfig without = config.withSigning(SigningConfig.ED25519_ONLY);
         assertThatThrownBy(() -> LedgerNode.start(without))
                 .isInstanceOf(LedgerException.Unavailable.class)
-                .hasMessageContaining("chancery keys end --line p-256");
+                .hasMessageContaining("chancery keys remove-algorithm --algorithm p-256");
         assertThat(LogKeyAdmin.removeAlgorithm(config, SigningConfig.Algorithm.P256, List.of(clerk), CLOCK))
                 .isEqualTo(new LogKeyAdmin.ChangeResult(firstKey, List.of(1L)));
         assertThat(keyFiles()).noneMatch(name -> name.contains("p-256"));
@@ -377,7 +377,7 @@ class LogKeyAdminIT {
 
         assertThatThrownBy(() -> LedgerNode.start(config))
                 .isInstanceOf(LedgerException.Unavailable.class)
-                .hasMessageContaining("chancery keys begin --line p-256");
+                .hasMessageContaining("chancery keys add-algorithm --algorithm p-256");
         assertThatThrownBy(() -> LogKeyAdmin.addAlgorithm(without, SigningConfig.Algorithm.P256, List.of(clerk), CLOCK))
                 .hasMessageContaining("chancery.signatures.additional");
         LogKeyAdmin.ChangeResult change =

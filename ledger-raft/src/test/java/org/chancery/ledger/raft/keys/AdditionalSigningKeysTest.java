@@ -100,6 +100,6 @@ class AdditionalSigningKeysTest {
                 .hasMessageContaining("The log has signed with P-256")
                 .hasMessageContaining("Nothing was changed")
                 .hasMessageContaining(reason)
-                .hasMessageContaining("chancery keys lost --line p-256");
+                .hasMessageContaining("chancery keys lost --algorithm p-256");
     }
 }

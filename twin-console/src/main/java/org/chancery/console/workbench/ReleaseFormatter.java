@@ -1,4 +1,4 @@
-package org.chancery.console.release;
+package org.chancery.console.workbench;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
@@ -8,7 +8,6 @@ import java.time.LocalDate;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.ReleaseService.Blocker;
 import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.State;
@@ -16,9 +15,9 @@ import org.chancery.engine.ReleaseService.Step;
 import org.chancery.engine.ReleaseService.Terms;
 
 /** Formats releases in the user's language. */
-record ReleaseFormatter(WorkbenchContext context, Locale locale) {
+public record ReleaseFormatter(WorkbenchContext context, Locale locale) {
 
-    String state(Release release) {
+    public String state(Release release) {
         return switch (release.state()) {
             case APPROVED -> message("enact.state.APPROVED", effectiveDate(release.terms()));
             case IN_FORCE ->
@@ -28,24 +27,24 @@ record ReleaseFormatter(WorkbenchContext context, Locale locale) {
     }
 
     /** Formats a step with its actor and time. */
-    String step(Step step) {
+    public String step(Step step) {
         return message(
                 "enact.did." + step.state(),
                 context.personName(step.by(), locale),
                 context.time().dateTime(step.at(), locale));
     }
 
-    String reason(Step step) {
+    public String reason(Step step) {
         return step.state() == State.FAILED
                 ? context.errors().text(step.reason(), Map.of(), Map.of(), locale)
                 : message("enact.reason.given", step.reason());
     }
 
-    String effectiveDate(Terms terms) {
+    public String effectiveDate(Terms terms) {
         return terms.effective().map(this::day).orElseGet(() -> message("enact.effective.now"));
     }
 
-    String migrationRule(Terms terms) {
+    public String migrationRule(Terms terms) {
         return terms.cutOver()
                 .map(day -> message("enact.rule.on", day(day)))
                 .orElseGet(() -> message("enact.rule." + terms.rule()));
@@ -55,11 +54,11 @@ record ReleaseFormatter(WorkbenchContext context, Locale locale) {
         return context.time().longDate(day.atStartOfDay(context.time().zone()).toInstant(), locale);
     }
 
-    String obstacle(Blocker obstacle) {
+    public String obstacle(Blocker obstacle) {
         return context.errors().text(obstacle.code(), obstacle.details(), Map.of(), locale);
     }
 
-    Component receiptLink(Optional<Long> leaf) {
+    public Component receiptLink(Optional<Long> leaf) {
         return leaf.<Component>map(index -> downloadLink(
                         "api/receipts/" + index,
                         index + ".receipt",
@@ -67,14 +66,14 @@ record ReleaseFormatter(WorkbenchContext context, Locale locale) {
                 .orElseGet(() -> new Span("–"));
     }
 
-    static Anchor downloadLink(String url, String file, String text) {
+    public static Anchor downloadLink(String url, String file, String text) {
         Anchor link = new Anchor(url, text);
         link.getElement().setAttribute("download", file);
         link.setRouterIgnore(true);
         return link;
     }
 
-    static Paragraph muted(String text) {
+    public static Paragraph muted(String text) {
         Paragraph muted = new Paragraph(text);
         muted.addClassName("muted");
         return muted;
