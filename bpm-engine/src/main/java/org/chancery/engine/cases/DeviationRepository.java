@@ -1,7 +1,6 @@
 package org.chancery.engine.cases;
 
 import org.chancery.engine.json.JsonCodec;
-import com.fasterxml.jackson.core.type.TypeReference;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.time.Instant;
@@ -27,7 +26,6 @@ final class DeviationRepository {
 
     private static final String REASONS = "chancery.deviation-grounds";
     private static final String CONFIRMED = "chancery.deviations-recorded";
-    private static final TypeReference<Map<String, String>> STRING_MAP = new TypeReference<>() {};
 
     private final RegisterRepository registers;
     private final String caseNumber;
@@ -49,7 +47,7 @@ final class DeviationRepository {
         for (Optional<String> next = findReason(deviation, 0);
                 next.isPresent();
                 next = findReason(deviation, reasons.size())) {
-            Map<String, String> value = fromJson(next.get());
+            Map<String, String> value = JsonCodec.readStrings(next.get());
             reasons.add(new ProposedReason(toPerson(value), value.get("ground")));
         }
         return reasons;
@@ -63,7 +61,7 @@ final class DeviationRepository {
         return registers
                 .find(CONFIRMED, legacyKey(deviation))
                 .or(() -> registers.find(CONFIRMED, fingerprintKey(deviation)))
-                .map(DeviationRepository::fromJson)
+                .map(JsonCodec::readStrings)
                 .map(value -> new Confirmed(toPerson(value), Integer.parseInt(value.get("number"))));
     }
 
@@ -110,10 +108,6 @@ final class DeviationRepository {
                     by.at().toString(),
                     name,
                     value));
-    }
-
-    private static Map<String, String> fromJson(String value) {
-        return JsonCodec.read(value, STRING_MAP);
     }
 
     private static Person toPerson(Map<String, String> value) {

@@ -1,5 +1,8 @@
 package org.chancery.engine.json;
 
+import java.util.Map;
+import java.nio.charset.StandardCharsets;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import org.chancery.engine.EngineException;
@@ -22,14 +25,24 @@ public static JsonNode parseRecord(Leaf leaf) {
 try { return JSON.readTree(leaf.publicPart()); } catch (IOException e) { throw new EngineException.Failed("leaf " + leaf.index() + " is not a record", e); }
 }
 
-public static JsonNode parse(String json) { return read(json, JsonNode.class); }
+public static JsonNode parse(String json) { try { return JSON.readTree(json); } catch (JsonProcessingException e) { throw unreadable(); } }
 
-public static <T> T read(String json, Class<T> type) {
-try { return JSON.readValue(json, type); } catch (JsonProcessingException e) { // not chained: its message quotes the text, which may be personal data
-throw new EngineException.Failed("a stored value is not a valid " + type.getSimpleName(), null); }
+public static JsonNode parse(byte[] json) { return parse(new String(json, StandardCharsets.UTF_8)); }
+
+public static Map<String, String> readStrings(String json) { return read(json, JSON.getTypeFactory().constructMapType(Map.class, String.class, String.class)); }
+
+public static <T> T read(String json, Class<T> type) { return read(json, JSON.constructType(type)); }
+
+private static <T> T read(String json, JavaType type) {
+try { return JSON.readValue(json, type); } catch (JsonProcessingException e) { 
+throw unreadable(); }
 }
 
 public static String write(Object value) {
 try { return JSON.writeValueAsString(value); } catch (JsonProcessingException e) { throw new EngineException.Failed("cannot write " + value.getClass().getSimpleName() + " as JSON", e); }
 }
+
+/** Has no cause, whose message would quote the text, which may be personal data. */
+private static EngineException unreadable() { return new EngineException.Failed("a stored JSON value cannot be read", null); }
+
 }

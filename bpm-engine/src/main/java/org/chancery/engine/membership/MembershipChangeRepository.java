@@ -1,7 +1,6 @@
 package org.chancery.engine.membership;
 
 import org.chancery.engine.json.JsonCodec;
-import com.fasterxml.jackson.core.type.TypeReference;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,8 +22,6 @@ final class MembershipChangeRepository {
     private static final String CHANGES = "chancery.node-changes";
     private static final String DECISIONS = "chancery.node-decisions";
     private static final String LISTS = "chancery.node-lists";
-
-    private static final TypeReference<Map<String, String>> STRING_MAP = new TypeReference<>() {};
 
     private final RegisterRepository registers;
 
@@ -59,7 +56,7 @@ final class MembershipChangeRepository {
     Optional<Proposal> find(String number) {
         return registers
                 .find(PROPOSALS, number)
-                .map(MembershipChangeRepository::fromJson)
+                .map(JsonCodec::readStrings)
                 .map(value -> {
                     List<String> changes = new ArrayList<>();
                     for (Optional<String> next = findChangeLine(number, 0);
@@ -91,7 +88,7 @@ final class MembershipChangeRepository {
     Optional<Decision> findDecision(String number) {
         return registers
                 .find(DECISIONS, number)
-                .map(MembershipChangeRepository::fromJson)
+                .map(JsonCodec::readStrings)
                 .map(value -> new Decision(Boolean.parseBoolean(value.get("ordered")), toStep(value)));
     }
 
@@ -114,9 +111,5 @@ final class MembershipChangeRepository {
 
     private static String toJson(Map<String, String> value) {
         return JsonCodec.write(value);
-    }
-
-    private static Map<String, String> fromJson(String value) {
-        return JsonCodec.read(value, STRING_MAP);
     }
 }

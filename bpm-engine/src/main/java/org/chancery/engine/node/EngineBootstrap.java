@@ -1,5 +1,6 @@
 package org.chancery.engine.node;
 
+import org.chancery.engine.membership.MembershipApprovalService;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.engine.routing.CrossShardErasureService;
 import org.chancery.engine.routing.CrossShardDocumentService;

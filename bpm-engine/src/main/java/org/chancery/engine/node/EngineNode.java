@@ -1,5 +1,6 @@
 package org.chancery.engine.node;
 
+import org.chancery.engine.ClusterNodeService;
 import org.chancery.engine.cluster.LeaderForwarder;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.engine.shard.ShardCoordinator;

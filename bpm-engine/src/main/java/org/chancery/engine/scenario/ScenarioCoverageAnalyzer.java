@@ -99,7 +99,7 @@ final class ScenarioCoverageAnalyzer {
 
     /** Also reads the private part, which holds oversized transition lists and withheld rule matches. */
     private static List<List<String>> reachedKeys(Leaf leaf, Optional<PrivatePart> part) {
-        JsonNode record = JsonCodec.parse(leaf.publicPart());
+        JsonNode record = JsonCodec.parseRecord(leaf);
         JsonNode details = JsonCodec.parse(part.map(PrivatePart::details).orElse(new byte[0]));
         JsonNode withheld = JsonCodec.parse(part.map(PrivatePart::withheld).orElse(new byte[0]));
         JsonNode transitions = details.isArray() ? details : record.path("transitions");
