@@ -138,6 +138,7 @@
             <configuration>
               <includes>
                 <include>org/chancery/engine/*.class</include>
+                <include>org/chancery/engine/cases/*.class</include>
                 <include>org/chancery/engine/fixtures/*</include>
               </includes>
               <excludes>

@@ -59,7 +59,7 @@ class EngineMessagesTest {
         try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
             for (Path source :
                     sources.filter(file -> file.toString().endsWith(".java")).toList()) {
-                String text = Files.readString(source);
+                String text = Files.readString(source).replaceAll("@Command\\(.*", ""); // names, not error codes
                 Matcher code = CODE.matcher(text);
                 while (code.find()) {
                     if (!code.group(1).matches("case\\.(engine|history)")) { // names of Operaton's scripts

@@ -26,7 +26,7 @@ public record IngestConfig(Broker broker, Duration skew, int capacity) {
     /** Thrown if the broker cannot start with these settings. */
     public static final class InvalidSettingsException extends RuntimeException {
 
-        InvalidSettingsException(IllegalStateException cause) {
+        public InvalidSettingsException(IllegalStateException cause) {
             super(
                     "Cannot receive device messages: " + cause.getMessage()
                             + ". No data was lost. Fix the settings and restart.",

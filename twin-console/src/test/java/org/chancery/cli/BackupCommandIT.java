@@ -190,7 +190,7 @@ class BackupCommandIT {
         assertThat(readCitizenField("whole", number)).contains("650102199003074516");
 
         try (Connection connection = DriverManager.getConnection(
-                        "jdbc:h2:file:" + whole + "/engine/shards/east/h2/engine;TIME ZONE=UTC", "sa");
+                        "jdbc:h2:file:" + whole + "/engine/shards/east/h2/engine;TIME ZONE=UTC", "sa", "");
                 Statement statement = connection.createStatement()) {
             assertThat(statement.executeUpdate("update CH_CASE set TITLE_ = 'forged'"))
                     .isOne();

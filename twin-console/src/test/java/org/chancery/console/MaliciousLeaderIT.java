@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.cli.CommandRun;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,7 +30,6 @@ import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.ConformanceFinding;
-import org.chancery.ledger.WitnessProcess;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.CaseCertificateVerifier;
@@ -300,8 +300,7 @@ class MaliciousLeaderIT {
     /** The external witness uses only the node's public endpoints and detects the tampering on its own. */
     private void assertExternalWitnessReports(String reason) throws IOException {
         console.awaitCheckpoint();
-        int code = WitnessProcess.run(
-                List.of(
+        CommandRun witness = CommandRun.of("witness",
                         "--org",
                         "court.example/witness",
                         "--log",
@@ -310,9 +309,8 @@ class MaliciousLeaderIT {
                         data.resolve("log.vkey").toString(),
                         "--data",
                         court.toString(),
-                        "--once"),
-                EngineNode::newConformanceChecker);
-        assertThat(code).isZero();
+                        "--once");
+assertThat(witness.exit()).as(witness.text()).isZero();
         try (Stream<Path> files = Files.walk(court)) {
             assertThat(files.filter(file -> file.getFileName().toString().equals("lawfulness.findings")))
                     .singleElement()

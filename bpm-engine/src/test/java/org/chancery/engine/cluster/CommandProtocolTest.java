@@ -1,5 +1,6 @@
 package org.chancery.engine.cluster;
 
+import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import org.chancery.engine.cases.LicenceBundles;

@@ -75,7 +75,7 @@ public final class CatchUpAppender extends GrpcLogAppender {
     }
 
     @Override
-    protected long getNextIndexForInconsistency(long requestFirst, long replyNext) {
+    public long getNextIndexForInconsistency(long requestFirst, long replyNext) {
         if (replyNext <= getFollower().getMatchIndex() && !mayBeStaleRejection(requestFirst)) {
             rewindTo(replyNext);
         }

@@ -16,7 +16,7 @@ import org.chancery.ledger.raft.transport.LeafTransfer;
  */
 public final class SubjectKeyTransfer {
 
-    static final int REQUEST_BYTES = 2 * Long.BYTES;
+    public static final int REQUEST_BYTES = 2 * Long.BYTES;
     private static final int CHUNK_BYTES = 4 << 20;
     private static final long LATEST = -1;
     private static final byte[] NONE = {};

@@ -20,8 +20,6 @@ import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.LedgerStatus;
-import org.chancery.ledger.raft.backup.BackupRestorer;
-import org.chancery.ledger.raft.backup.BackupWriter;
 import org.chancery.ledger.raft.backup.LedgerBackup;
 import org.chancery.ledger.raft.cluster.MembershipEntryFixture;
 import org.chancery.ledger.raft.cluster.PendingJoin;
@@ -69,9 +67,9 @@ class ShardLedgersIT {
                     .isInstanceOf(LedgerException.NoQuorum.class)
                     .hasMessageContaining("voter-1");
             group.start("voter-1");
-            BackupWriter.create(singleMachineConfig("data"), temp.resolve("backup"), Optional.empty(), "");
+            LedgerBackup.create(singleMachineConfig("data"), temp.resolve("backup"), Optional.empty(), "");
         }
-        BackupRestorer.restore(
+        LedgerBackup.restore(
                 temp.resolve("backup"),
                 singleMachineConfig("restored"),
                 new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty()));
