@@ -1,11 +1,11 @@
 package org.chancery;
 
-import org.chancery.twin.SimulationSetup;
 import java.time.Clock;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.UserAccount;
 import org.chancery.engine.Engine;
 import org.chancery.twin.NgsiService;
+import org.chancery.twin.SimulationSetup;
 import org.chancery.twin.TwinConfig;
 import org.chancery.twin.node.TwinNode;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;

@@ -1,27 +1,27 @@
 package org.chancery;
 
-import org.chancery.console.shell.ConsoleModule;
 import com.vaadin.flow.server.VaadinServiceInitListener;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.api.AnonymousRateLimiter;
 import org.chancery.console.api.LogKeyFile;
 import org.chancery.console.city.CaseEvidenceController;
 import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.erasures.ErasureFormatter;
 import org.chancery.console.inbox.TaskPanelFactory;
-import org.chancery.console.account.AccountStore;
 import org.chancery.console.security.DemoAccounts;
-import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.security.ErasedNameCleaner;
 import org.chancery.console.security.OperatorToken;
 import org.chancery.console.security.PasswordReauthenticator;
+import org.chancery.console.security.SessionMessages;
+import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.console.security.SessionMessages;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UserPreferences;
 import org.chancery.console.sla.SlaPanelFactory;
@@ -29,7 +29,6 @@ import org.chancery.console.workbench.NewServiceTemplate;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.processes.StarterServiceTemplate;
@@ -125,8 +124,11 @@ class ConsoleConfiguration {
             DateTimeFormats time,
             DocumentPanelFactory folders,
             CaseEvidenceController exhibits,
-            SlaPanelFactory clocks, UiChangeBroadcaster live, List<ConsoleModule> modules) {
-        return new TaskPanelFactory(engine, modelTexts, refusals, people, texts, time, folders, exhibits, clocks, live, modules);
+            SlaPanelFactory clocks,
+            UiChangeBroadcaster live,
+            List<ConsoleModule> modules) {
+        return new TaskPanelFactory(
+                engine, modelTexts, refusals, people, texts, time, folders, exhibits, clocks, live, modules);
     }
 
     @Bean

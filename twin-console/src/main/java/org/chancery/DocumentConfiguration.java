@@ -1,9 +1,9 @@
 package org.chancery;
 
 import java.util.Optional;
-import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;

@@ -14,8 +14,6 @@ import org.chancery.console.security.ActuatorSecurityConfiguration;
 import org.chancery.console.security.OperatorToken;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.node.LogOnlyNode;
-import org.chancery.ledger.raft.cluster.ClusterSetup;
-import org.chancery.engine.node.LogOnlyNode;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.raft.cluster.ClusterSetup;

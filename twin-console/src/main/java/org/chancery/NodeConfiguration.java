@@ -1,6 +1,5 @@
 package org.chancery;
 
-import org.chancery.processes.ServiceBundleProvider;
 import com.vaadin.flow.component.html.H2;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
@@ -22,12 +21,10 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.DocumentPolicy;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.NotificationChannel;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.node.ShardedEngine;
-import org.chancery.ledger.raft.cluster.ClusterSetup;
+import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Ledger;
@@ -36,6 +33,7 @@ import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.proof.NodeSigningKey;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
+import org.chancery.processes.ServiceBundleProvider;
 import org.chancery.processes.city.CityServiceBundles;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.processes.est.BusinessRegistrationChecks;
@@ -160,7 +158,9 @@ class NodeConfiguration {
             Environment environment,
             Clock clock,
             HolidayCalendar calendar,
-            ObjectProvider<NotificationChannel> channels, List<ServiceBundleProvider> features, DocumentPolicy documents) {
+            ObjectProvider<NotificationChannel> channels,
+            List<ServiceBundleProvider> features,
+            DocumentPolicy documents) {
         boolean city = environment.getProperty("chancery.city.enabled", Boolean.class, false);
         return config(properties, city, clock, calendar, features)
                 .withDocumentPolicy(documents)
@@ -192,7 +192,12 @@ class NodeConfiguration {
     }
 
     /** @param city whether the twin is enabled; city cases have no workers without it */
-    static EngineConfig config(ChanceryProperties properties, boolean city, Clock clock, HolidayCalendar calendar, List<ServiceBundleProvider> features) {
+    static EngineConfig config(
+            ChanceryProperties properties,
+            boolean city,
+            Clock clock,
+            HolidayCalendar calendar,
+            List<ServiceBundleProvider> features) {
         LegalClock legal = new LegalClock(calendar, properties.zone(), LegalClock.DEFAULT_CLOSING_TIME);
         if (legal.toLocalDate(clock.instant()).plusDays(CALENDAR_WARNING_DAYS).isAfter(calendar.lastDay())) {
             LOG.warn(
@@ -200,10 +205,9 @@ class NodeConfiguration {
                             + " add the next year's file (docs/how-to/manage-calendars.md) and restart",
                     calendar.lastDay());
         }
-        List<ServiceBundle> services =
-                new ArrayList<>();
-features.forEach(feature -> services.add(feature.bundle(legal)));
-services.add(BusinessRegistrationBundle.bundle(legal));
+        List<ServiceBundle> services = new ArrayList<>();
+        features.forEach(feature -> services.add(feature.bundle(legal)));
+        services.add(BusinessRegistrationBundle.bundle(legal));
         if (city) {
             services.addAll(CityServiceBundles.bundles(legal));
         }

@@ -1,8 +1,8 @@
 package org.chancery;
 
 import java.nio.file.Files;
-import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.node.LedgerNode;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

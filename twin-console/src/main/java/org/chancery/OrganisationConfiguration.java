@@ -1,10 +1,10 @@
 package org.chancery;
 
-import org.chancery.console.organisation.OrganisationViewContext;
-import org.chancery.console.organisation.StaffSynchronizer;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.account.UserAccount;
+import org.chancery.console.organisation.OrganisationViewContext;
+import org.chancery.console.organisation.StaffSynchronizer;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.Engine;

@@ -1,7 +1,7 @@
 package org.chancery;
 
-import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.ModelTextCache;

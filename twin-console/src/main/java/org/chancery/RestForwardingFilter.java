@@ -23,9 +23,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.chancery.console.security.ReadConsistencyFilter;
-import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.identity.RequestTraceContext;
+import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.ledger.ClusterMessaging;
 import tools.jackson.databind.json.JsonMapper;
 

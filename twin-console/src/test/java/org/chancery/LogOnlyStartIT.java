@@ -15,8 +15,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.chancery.cli.CommandRun;
-import org.chancery.ledger.raft.cluster.ClusterSetup;
-import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.PortAllocator;
 import org.chancery.ledger.SigningConfig;
@@ -65,11 +63,8 @@ class LogOnlyStartIT {
             assertThat(get("/", "Accept", "text/html").body()).startsWith("本节点为仅账本节点");
             assertRejected(2, CommandRun.shards(address, "any", "list"));
         }
-        assertRejected(
-                2, CommandRun.of("audit", "--data", data.toString()));
-        assertRejected(
-                2,
-                CommandRun.of("repair", "--data", data.toString(), "--reason", "a trial"));
+        assertRejected(2, CommandRun.of("audit", "--data", data.toString()));
+        assertRejected(2, CommandRun.of("repair", "--data", data.toString(), "--reason", "a trial"));
         assertThat(data.resolve("engine")).doesNotExist();
     }
 

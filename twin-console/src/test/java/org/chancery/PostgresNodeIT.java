@@ -63,7 +63,8 @@ class PostgresNodeIT {
         assertThat(found.text()).contains("1 differences", "  CH_CASE, key ", EXPECTED_DIFFERENCE);
         assertThat(found.exit()).isEqualTo(ExitCodes.NEGATIVE);
 
-        CommandRun repair = CommandRun.of(withSettings("--set=", "repair", "--data", data.toString(), "--reason", "a row was edited in a drill"));
+        CommandRun repair = CommandRun.of(
+                withSettings("--set=", "repair", "--data", data.toString(), "--reason", "a row was edited in a drill"));
         assertThat(repair.text()).contains(EXPECTED_DIFFERENCE, "1 of them were restored");
         assertThat(repair.exit()).isEqualTo(ExitCodes.OK);
 

@@ -32,7 +32,8 @@ class SignaturesSettingTest {
 
     @Test
     void furtherAlgorithmsAndATokenAreReported() {
-        assertThat(signing(Map.of("chancery.signatures.additional", "p-256,sm2")).additional())
+        assertThat(signing(Map.of("chancery.signatures.additional", "p-256,sm2"))
+                        .additional())
                 .isEqualTo(Set.of(SigningConfig.Algorithm.P256, SigningConfig.Algorithm.SM2));
         assertThat(signing(Map.of(
                                 "chancery.signatures.token.library", "/lib/token.so",

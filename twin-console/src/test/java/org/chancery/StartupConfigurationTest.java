@@ -13,7 +13,6 @@ import java.util.Properties;
 import java.util.function.Function;
 import org.chancery.cli.CommandRun;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
-import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.rules.NoCalendarException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +49,11 @@ class StartupConfigurationTest {
     @Test
     void anonymousRateLimitIsConfigurable() {
         assertThat(properties().anonymousRateLimit()).isEqualTo(new ChanceryProperties.AnonymousRateLimit(120, 120));
-        assertThat(properties("chancery.anonymous-rate-limit.burst", "9", "chancery.anonymous-rate-limit.per-minute", "7")
+        assertThat(properties(
+                                "chancery.anonymous-rate-limit.burst",
+                                "9",
+                                "chancery.anonymous-rate-limit.per-minute",
+                                "7")
                         .anonymousRateLimit())
                 .isEqualTo(new ChanceryProperties.AnonymousRateLimit(9, 7));
         assertThatThrownBy(() -> properties("chancery.anonymous-rate-limit.burst", "0"))
@@ -124,8 +127,7 @@ class StartupConfigurationTest {
             key.apply(name);
             arguments.addAll(List.of("--officer", name + "=" + data.resolve(name + ".p12")));
         }
-        assertThat(CommandRun.of(arguments.toArray(String[]::new)).exit())
-                .isZero();
+        assertThat(CommandRun.of(arguments.toArray(String[]::new)).exit()).isZero();
     }
 
     @Test

@@ -14,8 +14,13 @@ public record CityServices(
     /** The actor that represents the twin in records. No account can assume this identity. */
     public static final Actor TWIN = new Actor("twin", "city", Set.of(Actor.Role.CITY_OPERATOR), Set.of("city-worker"));
 
-public static CityServices of(EngineServices engine) { return new CityServices(engine.service(DeviceService.class), engine.service(AlertService.class), engine.service(CityCaseService.class), engine.service(HouseholdService.class)); }
-
+    public static CityServices of(EngineServices engine) {
+        return new CityServices(
+                engine.service(DeviceService.class),
+                engine.service(AlertService.class),
+                engine.service(CityCaseService.class),
+                engine.service(HouseholdService.class));
+    }
 
     /** @throws EngineException.NotPermitted unless the actor is a city operator, analyst, auditor or administrator */
     public static void requireReadAccess(Actor actor) {

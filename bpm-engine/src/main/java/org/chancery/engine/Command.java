@@ -18,16 +18,16 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Command {
 
-/** The command's name in the cluster protocol, e.g. {@code tasks.claim}. Unique, and stable across releases. */
-String value();
+    /** The command's name in the cluster protocol, e.g. {@code tasks.claim}. Unique, and stable across releases. */
+    String value();
 
-/**
- * The method that supplies the result if the command was committed but its response was lost. It belongs to the same
- * interface and has the same parameters and return type; an idempotent command names itself. Without one, the command
- * must return nothing or the {@linkplain RecordId id} of its record.
- */
-String onRetry() default "";
+    /**
+     * The method that supplies the result if the command was committed but its response was lost. It belongs to the same
+     * interface and has the same parameters and return type; an idempotent command names itself. Without one, the command
+     * must return nothing or the {@linkplain RecordId id} of its record.
+     */
+    String onRetry() default "";
 
-/** Whether the command's changes must be readable on the calling node when it returns. */
-boolean readYourWrites() default true;
+    /** Whether the command's changes must be readable on the calling node when it returns. */
+    boolean readYourWrites() default true;
 }

@@ -96,7 +96,8 @@ public interface DocumentService {
      *     {@link #MAX_COMMENTS} or the actor's {@link UploadQuota} is exceeded
      */
     @Command("documents.comment")
-    String commentAbout(Actor actor, @RouteByCase String caseNumber, String text, List<Actor> mentioned, Set<String> about);
+    String commentAbout(
+            Actor actor, @RouteByCase String caseNumber, String text, List<Actor> mentioned, Set<String> about);
 
     /** Adds a comment without listing the parties that it is about. */
     default String comment(Actor actor, String caseNumber, String text, List<Actor> mentioned) {

@@ -1,12 +1,12 @@
 package org.chancery.engine;
 
-import java.util.function.Consumer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.chancery.ledger.proof.NodeSigningKey;
 
 /**
@@ -126,28 +126,43 @@ public record EngineConfig(
         Database shardDatabase = database instanceof Database.Postgres server
                 ? server.withSchema("shard_" + name)
                 : new Database.H2(directory.orElseThrow().resolve("h2"));
-        return with(copy -> { copy.database = shardDatabase; copy.dataDirectory = directory; });
+        return with(copy -> {
+            copy.database = shardDatabase;
+            copy.dataDirectory = directory;
+        });
     }
 
-private EngineConfig with(Consumer<Copy> change) {
-Copy copy = new Copy();
-change.accept(copy);
-return new EngineConfig(copy.nodeId, copy.database, clock, services, checks, runJobs, copy.recordKey, copy.dataDirectory, copy.snapshotInterval, copy.channels, copy.documents, copy.directDeployment, copy.timers);
-}
+    private EngineConfig with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
+        return new EngineConfig(
+                copy.nodeId,
+                copy.database,
+                clock,
+                services,
+                checks,
+                runJobs,
+                copy.recordKey,
+                copy.dataDirectory,
+                copy.snapshotInterval,
+                copy.channels,
+                copy.documents,
+                copy.directDeployment,
+                copy.timers);
+    }
 
-/** The settings that a copy can change. */
-private final class Copy {
-String nodeId = nodeId();
-Database database = database();
-Optional<NodeSigningKey> recordKey = recordKey();
-Optional<Path> dataDirectory = dataDirectory();
-long snapshotInterval = snapshotInterval();
-List<NotificationChannel> channels = channels();
-DocumentPolicy documents = documents();
-boolean directDeployment = directDeployment();
-TimerSettings timers = timers();
-}
-
+    /** The settings that a copy can change. */
+    private final class Copy {
+        String nodeId = nodeId();
+        Database database = database();
+        Optional<NodeSigningKey> recordKey = recordKey();
+        Optional<Path> dataDirectory = dataDirectory();
+        long snapshotInterval = snapshotInterval();
+        List<NotificationChannel> channels = channels();
+        DocumentPolicy documents = documents();
+        boolean directDeployment = directDeployment();
+        TimerSettings timers = timers();
+    }
 
     /** Returns the office's business calendar; empty if no service starts legal clocks. */
     public Optional<BusinessCalendar> businessCalendar() {

@@ -2,6 +2,7 @@ package org.chancery.engine;
 
 import java.util.List;
 import java.util.Set;
+
 /**
  * A feature that extends the engine (ADR 0057). It is installed if a jar on the class path names it in
  * {@code META-INF/services/org.chancery.engine.EngineModule}. All nodes of a cluster must have the same modules.
@@ -12,21 +13,27 @@ import java.util.Set;
  */
 public interface EngineModule {
 
-/**
- * Returns the permanent name, in lower case, under which records refer to the module's tables. The resource
- * {@code org/chancery/engine/schema/ID/version-1.sql}, if present, creates them.
- */
-String id();
+    /**
+     * Returns the permanent name, in lower case, under which records refer to the module's tables. The resource
+     * {@code org/chancery/engine/schema/ID/version-1.sql}, if present, creates them.
+     */
+    String id();
 
-/** Returns the base names of the bundles with the module's error messages and screen texts. */
-default List<String> messageBundles() { return List.of(); }
+    /** Returns the base names of the bundles with the module's error messages and screen texts. */
+    default List<String> messageBundles() {
+        return List.of();
+    }
 
-/** Returns the module's transition types that a case's history shows, each with the text {@code transition.TYPE}. */
-default Set<String> caseEventTypes() { return Set.of(); }
+    /** Returns the module's transition types that a case's history shows, each with the text {@code transition.TYPE}. */
+    default Set<String> caseEventTypes() {
+        return Set.of();
+    }
 
-/**
- * Returns the keys of the processes that the module starts for the applicant of an ended case. They have no start
- * form, and no public service can be released while one is missing.
- */
-default Set<String> followUpProcesses() { return Set.of(); }
+    /**
+     * Returns the keys of the processes that the module starts for the applicant of an ended case. They have no start
+     * form, and no public service can be released while one is missing.
+     */
+    default Set<String> followUpProcesses() {
+        return Set.of();
+    }
 }

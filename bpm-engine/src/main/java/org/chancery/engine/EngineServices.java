@@ -3,36 +3,62 @@ package org.chancery.engine;
 /** Looks up the services of the core and of the installed modules. Thread-safe, as are the services. */
 public interface EngineServices {
 
-/**
- * Returns the service with this interface.
- *
- * @throws IllegalArgumentException if neither the core nor an installed module provides it
- */
-<T> T service(Class<T> type);
+    /**
+     * Returns the service with this interface.
+     *
+     * @throws IllegalArgumentException if neither the core nor an installed module provides it
+     */
+    <T> T service(Class<T> type);
 
-default ModelService models() { return service(ModelService.class); }
+    default ModelService models() {
+        return service(ModelService.class);
+    }
 
-default CaseService cases() { return service(CaseService.class); }
+    default CaseService cases() {
+        return service(CaseService.class);
+    }
 
-default UserTaskService tasks() { return service(UserTaskService.class); }
+    default UserTaskService tasks() {
+        return service(UserTaskService.class);
+    }
 
-default InboxService inboxes() { return service(InboxService.class); }
+    default InboxService inboxes() {
+        return service(InboxService.class);
+    }
 
-default DocumentService documents() { return service(DocumentService.class); }
+    default DocumentService documents() {
+        return service(DocumentService.class);
+    }
 
-default SlaService sla() { return service(SlaService.class); }
+    default SlaService sla() {
+        return service(SlaService.class);
+    }
 
-default OrganisationService organisation() { return service(OrganisationService.class); }
+    default OrganisationService organisation() {
+        return service(OrganisationService.class);
+    }
 
-default ProcessAdminService processAdmin() { return service(ProcessAdminService.class); }
+    default ProcessAdminService processAdmin() {
+        return service(ProcessAdminService.class);
+    }
 
-default LoginService logins() { return service(LoginService.class); }
+    default LoginService logins() {
+        return service(LoginService.class);
+    }
 
-default CaseCertificationService certifications() { return service(CaseCertificationService.class); }
+    default CaseCertificationService certifications() {
+        return service(CaseCertificationService.class);
+    }
 
-default ErasureService erasures() { return service(ErasureService.class); }
+    default ErasureService erasures() {
+        return service(ErasureService.class);
+    }
 
-default ClusterNodeService nodes() { return service(ClusterNodeService.class); }
+    default ClusterNodeService nodes() {
+        return service(ClusterNodeService.class);
+    }
 
-default SideLedgerAdminService ledgers() { return service(SideLedgerAdminService.class); }
+    default SideLedgerAdminService ledgers() {
+        return service(SideLedgerAdminService.class);
+    }
 }

@@ -72,11 +72,13 @@ public interface ErasureService {
      */
     List<Erasure> list(Actor actor);
 
-/** @throws EngineException.NotFound unless the erasure is in the user's {@link #list} */
-default Erasure get(Actor actor, String erasureId) {
-return list(actor).stream().filter(erasure -> erasure.id().equals(erasureId)).findFirst().orElseThrow(() -> new EngineException.NotFound("erasure", erasureId));
-}
-
+    /** @throws EngineException.NotFound unless the erasure is in the user's {@link #list} */
+    default Erasure get(Actor actor, String erasureId) {
+        return list(actor).stream()
+                .filter(erasure -> erasure.id().equals(erasureId))
+                .findFirst()
+                .orElseThrow(() -> new EngineException.NotFound("erasure", erasureId));
+    }
 
     /**
      * Returns the erasure certificate: the receipt for the case's latest record that the keys are erased. The record

@@ -1,13 +1,13 @@
 package org.chancery.engine;
 
-import java.util.HashSet;
-import java.util.Arrays;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Deploys and queries models: processes, decisions and forms. */
 public interface ModelService {
@@ -30,14 +30,16 @@ public interface ModelService {
     @Command(value = "models.deploy", onRetry = "findDeployed")
     List<Version> deploy(Actor actor, String name, Map<String, byte[]> resources);
 
-/** Returns the newest version of each process that this user deployed from one of these files. */
-default List<Version> findDeployed(Actor actor, String name, Map<String, byte[]> resources) {
-Predicate<byte[]> isGiven = file -> resources.values().stream().anyMatch(given -> Arrays.equals(given, file));
-Set<String> keys = new HashSet<>();
-return versions().stream().filter(version -> version.deployedBy().equals(actor.personId()))
-.filter(version -> findByHash(version.sha256()).filter(isGiven).isPresent()).filter(newest -> keys.add(newest.key())).toList();
-}
-
+    /** Returns the newest version of each process that this user deployed from one of these files. */
+    default List<Version> findDeployed(Actor actor, String name, Map<String, byte[]> resources) {
+        Predicate<byte[]> isGiven = file -> resources.values().stream().anyMatch(given -> Arrays.equals(given, file));
+        Set<String> keys = new HashSet<>();
+        return versions().stream()
+                .filter(version -> version.deployedBy().equals(actor.personId()))
+                .filter(version -> findByHash(version.sha256()).filter(isGiven).isPresent())
+                .filter(newest -> keys.add(newest.key()))
+                .toList();
+    }
 
     /** Returns the BPMN 2.0 XML of a process definition. */
     String diagram(@RouteById String definitionId);

@@ -65,7 +65,8 @@ public interface ProcessAdminService {
      * @throws EngineException.NotPermitted if the variable has a {@link Lock}
      */
     @Command("admin.edit-variable")
-    void editVariable(Actor actor, @RouteByCase String caseNumber, String name, String before, String after, Reason reason);
+    void editVariable(
+            Actor actor, @RouteByCase String caseNumber, String name, String before, String after, Reason reason);
 
     /**
      * Cancels, adds or moves tokens. Witnesses report this as a deviation, which two people must record.

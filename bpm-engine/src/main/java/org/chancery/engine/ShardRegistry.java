@@ -39,11 +39,16 @@ public interface ShardRegistry {
     /** Returns the shards known to this node: the main shard, then the others by name. Never blocks. */
     List<Shard> all();
 
-/** Returns the main engine, followed by the running engines whose database is available. */
-default List<Engine> engines() {
-return all().stream().flatMap(shard -> shard.engine().filter(engine -> shard.name().equals(MAIN) || engine.availability() != EngineAvailability.NO_DATABASE).stream()).toList();
-}
-
+    /** Returns the main engine, followed by the running engines whose database is available. */
+    default List<Engine> engines() {
+        return all().stream()
+                .flatMap(shard -> shard
+                        .engine()
+                        .filter(engine ->
+                                shard.name().equals(MAIN) || engine.availability() != EngineAvailability.NO_DATABASE)
+                        .stream())
+                .toList();
+    }
 
     /**
      * Returns a shard's own engine, always the same instance; callers must not close it. Waits a few seconds if the

@@ -16,7 +16,16 @@ public record WorkbenchServices(
         ReleaseService releases,
         ProcessMiningService processMining) {
 
-public static WorkbenchServices of(EngineServices engine) { return new WorkbenchServices(engine.service(DraftService.class), engine.service(ModelCheckService.class), engine.service(ModelDiffService.class), engine.service(ScenarioService.class), engine.service(BacktestService.class), engine.service(ReleaseService.class), engine.service(ProcessMiningService.class)); }
+    public static WorkbenchServices of(EngineServices engine) {
+        return new WorkbenchServices(
+                engine.service(DraftService.class),
+                engine.service(ModelCheckService.class),
+                engine.service(ModelDiffService.class),
+                engine.service(ScenarioService.class),
+                engine.service(BacktestService.class),
+                engine.service(ReleaseService.class),
+                engine.service(ProcessMiningService.class));
+    }
 
     /**
      * Collects the evidence for a {@linkplain ReleaseService#propose proposal}. Validates the revision, compares it

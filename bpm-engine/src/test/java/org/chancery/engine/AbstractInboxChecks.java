@@ -1,12 +1,12 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.Scope;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;

@@ -1,12 +1,12 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.ShardedEngine;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.TemporalAdjusters;
+import org.chancery.engine.node.ShardedEngine;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Base class for release tests. Gives each test its own service and the date of next Monday. */

@@ -24,7 +24,8 @@ class CamundaModelerTest {
             files.put(name, Files.readAllBytes(Path.of("src/test/resources/camunda-modeler", name)));
         }
         try (Engine engine = new LicenceNodeFixture(directory).start()) {
-            ModelCheckService.Result result = engine.service(ModelCheckService.class).check(ANALYST, ModelFiles.read(files));
+            ModelCheckService.Result result =
+                    engine.service(ModelCheckService.class).check(ANALYST, ModelFiles.read(files));
             assertThat(result.errors()).isEmpty();
             assertThat(result.warnings())
                     .filteredOn(finding -> finding.code().equals("model.latest-decision"))

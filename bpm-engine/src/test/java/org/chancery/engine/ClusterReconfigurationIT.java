@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
 import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
@@ -23,6 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.PortAllocator;
 import org.chancery.ledger.node.LedgerNode;

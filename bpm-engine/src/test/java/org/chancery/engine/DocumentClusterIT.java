@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
@@ -14,6 +13,7 @@ import java.util.Set;
 import org.chancery.engine.DocumentService.Party;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;

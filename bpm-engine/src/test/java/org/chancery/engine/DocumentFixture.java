@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -22,6 +21,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.DocumentService.Type;
 import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.ConformanceChecker;
 
 /** A gated node with low document limits and a virus scanner. */

@@ -97,13 +97,13 @@ class EngineArchitectureTest {
             .resideInAPackage("org.chancery.engine.conformance..")
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(
-                    "java..",
-                    "org.chancery.engine.conformance..",
-                    "org.chancery.ledger",
-                    "org.operaton.bpm.model..",
-                    "org.camunda.feel..",
-                    "camundajar.impl.scala..",
-                    "com.fasterxml.jackson..")
+                            "java..",
+                            "org.chancery.engine.conformance..",
+                            "org.chancery.ledger",
+                            "org.operaton.bpm.model..",
+                            "org.camunda.feel..",
+                            "camundajar.impl.scala..",
+                            "com.fasterxml.jackson..")
                     .or(type(AnchorVerifier.class)));
 
     @ArchTest

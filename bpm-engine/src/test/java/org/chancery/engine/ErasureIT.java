@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
@@ -39,6 +38,7 @@ import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.h2.H2Directory;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;

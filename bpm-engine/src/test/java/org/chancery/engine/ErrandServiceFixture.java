@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -9,6 +8,7 @@ import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.Ledger;
 
 /**

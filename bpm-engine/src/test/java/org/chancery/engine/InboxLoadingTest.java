@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
@@ -22,6 +21,7 @@ import org.chancery.engine.InboxService.Scope;
 import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.inbox.DefaultInboxService;
 import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.Ledger;
@@ -166,9 +166,6 @@ class InboxLoadingTest {
     }
 
     private static int tasksAhead(String number) {
-        return engine.sla()
-                .waitState(FOUNDER, number)
-                .orElseThrow()
-                .ahead();
+        return engine.sla().waitState(FOUNDER, number).orElseThrow().ahead();
     }
 }

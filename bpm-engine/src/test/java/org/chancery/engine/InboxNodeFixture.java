@@ -1,11 +1,11 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Locale;
+import org.chancery.engine.node.EngineNode;
 
 /** A gated node with the permit service for inbox tests. */
 final class InboxNodeFixture implements AutoCloseable {

@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.ProcessAdminFixture.OPERATOR;
@@ -34,6 +33,7 @@ import org.chancery.engine.ProcessAdminService.Source;
 import org.chancery.engine.ProcessAdminService.State;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.ledger.Leaf;
 import org.chancery.testkit.Suite;

@@ -1,7 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.ShardedEngine;
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.ProcessAdminFixture.OPERATOR;
 import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
@@ -36,6 +34,8 @@ import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.ProcessAdminService.State;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.node.LedgerNode;

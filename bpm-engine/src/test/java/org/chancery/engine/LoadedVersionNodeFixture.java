@@ -1,7 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.ShardedEngine;
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
@@ -23,6 +21,8 @@ import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.ledger.Ledger;

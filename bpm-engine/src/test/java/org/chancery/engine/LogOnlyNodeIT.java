@@ -1,7 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.LogOnlyNode;
-import org.chancery.engine.node.ShardedEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.LicenceNodeFixture.awaitCondition;
 import static org.chancery.engine.ShardedNodeFixture.EAST;
@@ -18,6 +16,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.node.LogOnlyNode;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.PortAllocator;

@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.LicenceNodeFixture.TIMEOUT;
@@ -18,6 +17,7 @@ import java.sql.Statement;
 import java.util.Optional;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.h2.H2Directory;
+import org.chancery.engine.node.EngineNode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

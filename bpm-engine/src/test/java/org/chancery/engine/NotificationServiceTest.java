@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.ShardedEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -26,6 +25,7 @@ import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.node.ShardedEngine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -227,8 +227,7 @@ class NotificationServiceTest {
     }
 
     @Test
-    void addressFollowsItsApplicantIntoAnotherShard(@TempDir Path directory)
-            throws InterruptedException {
+    void addressFollowsItsApplicantIntoAnotherShard(@TempDir Path directory) throws InterruptedException {
         InMemoryLedger main = new InMemoryLedger();
         main.sides(new InMemorySideLedgers());
         EngineConfig config = RelocationServiceFixture.config("engine-1", directory, context -> {})

@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -22,6 +21,7 @@ import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.ConformanceChecker;
 
 /**

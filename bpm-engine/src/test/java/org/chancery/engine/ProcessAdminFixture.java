@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
@@ -25,6 +24,7 @@ import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.ProcessAdminService.State;
 import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;

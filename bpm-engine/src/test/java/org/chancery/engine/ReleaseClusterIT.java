@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.ReleaseWorkflowFixture.COLLEAGUE;
 import static org.chancery.engine.ReleaseWorkflowFixture.REASON;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.ReleaseService.MigrationPolicy;
 import org.chancery.engine.ReleaseService.Terms;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;

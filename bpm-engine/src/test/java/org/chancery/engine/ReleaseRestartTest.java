@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.ReleaseWorkflowFixture.COLLEAGUE;
@@ -27,6 +26,7 @@ import org.chancery.engine.ReleaseService.Terms;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.ShardedEngine;
-import org.chancery.engine.node.EngineNode;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
 
@@ -13,6 +11,8 @@ import java.util.UUID;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.node.ShardedEngine;
 import org.operaton.bpm.engine.HistoryService;
 
 /**

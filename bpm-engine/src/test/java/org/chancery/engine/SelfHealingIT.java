@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Suite;

@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.ShardedEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.RelocationServiceFixture.decide;
 import static org.chancery.engine.RelocationServiceFixture.form;
@@ -12,6 +11,7 @@ import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import java.util.stream.Stream;
 import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;

@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.ShardedEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.RelocationServiceFixture.decide;
@@ -29,6 +28,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.chancery.engine.node.ShardedEngine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -138,7 +138,8 @@ class ShardedEngineTest {
         List<String> submitted =
                 List.of(submit("birch 1", "3101"), submit("birch 2", "6501"), submit("birch 3", "3102"));
         BacktestService backtests = engine.service(BacktestService.class);
-        ModelFiles files = engine.service(DraftService.class).files(AUDITOR, new ModelRevisionRef.DeployedVersion("leave", 1));
+        ModelFiles files =
+                engine.service(DraftService.class).files(AUDITOR, new ModelRevisionRef.DeployedVersion("leave", 1));
 
         String run = backtests.start(AUDITOR, new BacktestService.Request("leave", files, Instant.EPOCH, 3, true));
         LicenceNodeFixture.awaitCondition(

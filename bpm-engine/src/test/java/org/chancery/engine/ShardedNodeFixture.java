@@ -1,7 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.ShardedEngine;
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
 
@@ -14,6 +12,8 @@ import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.node.ShardedEngine;
 
 /**
  * A node that runs {@link RelocationServiceFixture}, with in-memory ledgers and keys that outlive it. The east shard

@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.LicenceNodeFixture.assertMatchesLedger;
@@ -18,6 +17,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;

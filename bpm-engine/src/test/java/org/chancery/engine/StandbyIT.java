@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.EngineNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -31,6 +30,7 @@ import java.util.function.BooleanSupplier;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.DiskSpace;
@@ -132,7 +132,10 @@ class StandbyIT extends ThreeNodeFixture {
         ModelFiles licence =
                 here.service(DraftService.class).files(ANALYST, new ModelRevisionRef.DeployedVersion("licence", 1));
         assertThat(here.service(ModelCheckService.class).check(ANALYST, licence))
-                .isEqualTo(nodes.get(leader()).engine().service(ModelCheckService.class).check(ANALYST, licence));
+                .isEqualTo(nodes.get(leader())
+                        .engine()
+                        .service(ModelCheckService.class)
+                        .check(ANALYST, licence));
         assertThat(here.cases().view(FOUNDER, number).summary().number())
                 .as("what was written through a standby is read there at once")
                 .isEqualTo(number);

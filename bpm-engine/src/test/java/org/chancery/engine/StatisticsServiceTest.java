@@ -1,7 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.engine.node.ShardedEngine;
-import org.chancery.engine.node.EngineNode;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -35,6 +33,8 @@ import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.junit.jupiter.api.AfterAll;

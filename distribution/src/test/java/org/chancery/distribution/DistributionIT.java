@@ -74,9 +74,12 @@ class DistributionIT {
     private String receiptFromNewNode(Path chancery) throws Exception {
         int port = PortAllocator.next();
         Path log = directory.resolve("node.log");
-        Process node = process(chancery, "run", "--port", port).redirectOutput(log.toFile()).start();
+        Process node = process(chancery, "run", "--port", port)
+                .redirectOutput(log.toFile())
+                .start();
         try {
-            await().atMost(Duration.ofMinutes(5)).until(() -> !node.isAlive() || Files.readString(log).contains("Ctrl-C"));
+            await().atMost(Duration.ofMinutes(5))
+                    .until(() -> !node.isAlive() || Files.readString(log).contains("Ctrl-C"));
             assertThat(Files.readString(log)).contains("Chancery is ready").doesNotContain("sun.misc.Unsafe");
             assertThat(get(port, "/login")).contains("<html");
             return get(port, "/api/receipts/0");
@@ -86,7 +89,8 @@ class DistributionIT {
     }
 
     private static String get(int port, String path) throws IOException {
-        try (InputStream body = URI.create("http://127.0.0.1:" + port + path).toURL().openStream()) {
+        try (InputStream body =
+                URI.create("http://127.0.0.1:" + port + path).toURL().openStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
@@ -105,7 +109,8 @@ class DistributionIT {
     }
 
     private ProcessBuilder process(Object... command) {
-        ProcessBuilder builder = new ProcessBuilder(Stream.of(command).map(String::valueOf).toList());
+        ProcessBuilder builder =
+                new ProcessBuilder(Stream.of(command).map(String::valueOf).toList());
         builder.environment().keySet().retainAll(Set.of("PATH"));
         builder.environment().put("JAVA_HOME", javaHome.toString());
         builder.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");

@@ -1,7 +1,7 @@
 package org.chancery.perf;
 
-import org.chancery.perf.cli.BenchLauncher;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.perf.cli.BenchLauncher;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
 

@@ -28,7 +28,6 @@ class ArchitectureTest {
             .that()
             .resideInAnyPackage("org.chancery.processes.est")
             .and()
-            
             .doNotHaveSimpleName("BusinessRegistrationBundle")
             .and()
             .doNotHaveSimpleName("BusinessRegistrationChecks")

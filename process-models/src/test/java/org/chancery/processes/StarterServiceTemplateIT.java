@@ -1,6 +1,5 @@
 package org.chancery.processes;
 
-import org.chancery.engine.ScenarioService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -17,12 +16,13 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
@@ -50,8 +50,7 @@ class StarterServiceTemplateIT {
         Clock monday =
                 Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), Instant.parse("2026-11-23T01:00:00Z")));
         LegalClock legal = TestCalendar.legalClock();
-        List<ServiceBundle> shipped =
-                List.of(BusinessRegistrationBundle.bundle(legal));
+        List<ServiceBundle> shipped = List.of(BusinessRegistrationBundle.bundle(legal));
         EngineConfig config = new EngineConfig(
                 "node",
                 DatabaseFixture.in(data.resolve("node")),

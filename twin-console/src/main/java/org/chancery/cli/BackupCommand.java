@@ -10,8 +10,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.chancery.DataDirectory;
 import org.chancery.OfflineNode;
-import org.chancery.ledger.raft.backup.LedgerBackup;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.backup.LedgerBackup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,7 +54,8 @@ final class BackupCommand implements Callable<Integer> {
 
     /** A backup needs running voters, so the voters of a stopped node are started temporarily. */
     private LedgerBackup.BackupResult createBackup(OfflineNode offline) throws IOException {
-        try (DataDirectory directory = DataDirectory.acquire(offline.properties().data());
+        try (DataDirectory directory =
+                        DataDirectory.acquire(offline.properties().data());
                 LedgerNode ledgerNode = offline.startLedger(directory)) {
             return LedgerBackup.create(offline.ledgerConfig(), backup, subjectKeys, exportSettings());
         } catch (DataDirectory.InUseException running) {

@@ -89,7 +89,10 @@ public final class ChanceryCommand {
 
     @Command(
             name = "completion",
-            description = {"Print a completion script for Bash and Zsh.", "Load it with `source <(chancery completion)`."})
+            description = {
+                "Print a completion script for Bash and Zsh.",
+                "Load it with `source <(chancery completion)`."
+            })
     void printCompletionScript() {
         terminal.out().print(AutoComplete.bash(spec.name(), spec.commandLine()));
     }

@@ -74,10 +74,9 @@ final class ClusterCommand extends ServerCommand {
     static void requireSeparateBrokerPorts(Map<String, String> environment) {
         String port = environment.getOrDefault("CHANCERY_CITY_BROKER_PORT", "0");
         if (!port.equals("0") && !Boolean.parseBoolean(environment.get("CHANCERY_CITY_BROKER_EXTERNAL"))) {
-            throw new CommandFailedException(
-                    "The settings name one port for devices (CHANCERY_CITY_BROKER_PORT=" + port
-                            + "), but each node needs its own. Nothing was started. Remove it, so that each node picks a free port;"
-                            + " or start the nodes one by one with './chancery run --data …/node-N', each with its own port");
+            throw new CommandFailedException("The settings name one port for devices (CHANCERY_CITY_BROKER_PORT=" + port
+                    + "), but each node needs its own. Nothing was started. Remove it, so that each node picks a free port;"
+                    + " or start the nodes one by one with './chancery run --data …/node-N', each with its own port");
         }
     }
 

@@ -27,7 +27,11 @@ final class JoinCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--data", paramLabel = "DIR", defaultValue = NodeOptions.DEFAULT_DATA, description = NodeOptions.DATA_HELP)
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            defaultValue = NodeOptions.DEFAULT_DATA,
+            description = NodeOptions.DATA_HELP)
     private Path data;
 
     @Option(names = "--cluster", paramLabel = "FILE", description = "A copy of any node's `cluster` file.")

@@ -12,12 +12,12 @@ import org.chancery.CalendarSignatures;
 import org.chancery.DataDirectory;
 import org.chancery.OfflineNode;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin.ChangeResult;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin.KeySlot;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin.Officer;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin.Reason;
-import org.chancery.ledger.SigningConfig;
 import org.chancery.rules.CalendarFile;
 import org.chancery.rules.InvalidCalendarException;
 import picocli.CommandLine.Command;
@@ -120,7 +120,8 @@ final class KeysCommand {
 
     @Command(name = "calendar", description = "Sign a holiday calendar. It needs two officers' signatures in total.")
     void signCalendar(
-            @Parameters(paramLabel = "FILE", description = "The calendar.") Path calendar, @Mixin OfficerOptions signers)
+            @Parameters(paramLabel = "FILE", description = "The calendar.") Path calendar,
+            @Mixin OfficerOptions signers)
             throws IOException {
         try {
             CalendarFile file = CalendarSignatures.sign(calendar, signers.officers);
@@ -159,13 +160,16 @@ final class KeysCommand {
         }
     }
 
-    @Command(name = "add-algorithm",  description = "Start signing with `--algorithm` as well.")
+    @Command(name = "add-algorithm", description = "Start signing with `--algorithm` as well.")
     void addAlgorithm(@Mixin AlgorithmOptions key) throws IOException {
         SigningConfig.Algorithm added = key.additionalAlgorithm();
-        change("keys.done.add", "keys.next.add", config -> LogKeyAdmin.addAlgorithm(config, added, key.officers, clock));
+        change(
+                "keys.done.add",
+                "keys.next.add",
+                config -> LogKeyAdmin.addAlgorithm(config, added, key.officers, clock));
     }
 
-    @Command(name = "remove-algorithm",  description = "Stop signing with `--algorithm`.")
+    @Command(name = "remove-algorithm", description = "Stop signing with `--algorithm`.")
     void removeAlgorithm(@Mixin AlgorithmOptions key) throws IOException {
         SigningConfig.Algorithm removed = key.additionalAlgorithm();
         change(

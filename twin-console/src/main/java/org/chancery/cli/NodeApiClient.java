@@ -80,7 +80,8 @@ final class NodeApiClient {
     }
 
     JsonNode post(String path, Map<String, Object> body) throws InterruptedException {
-        HttpRequest.BodyPublisher json = HttpRequest.BodyPublishers.ofByteArray(JsonMapper.shared().writeValueAsBytes(body));
+        HttpRequest.BodyPublisher json =
+                HttpRequest.BodyPublishers.ofByteArray(JsonMapper.shared().writeValueAsBytes(body));
         return send(path, HttpRequest.newBuilder().POST(json).header("Content-Type", "application/json"));
     }
 

@@ -76,7 +76,10 @@ final class NodesCommand {
                             terminal.message("nodes." + role.label())));
         }
         JsonNode version = overview.path("version");
-        terminal.print("nodes.version", version.path("inForce").asInt(), version.path("newest").asInt());
+        terminal.print(
+                "nodes.version",
+                version.path("inForce").asInt(),
+                version.path("newest").asInt());
         for (JsonNode order : overview.path("orders")) {
             terminal.out().println();
             terminal.print(

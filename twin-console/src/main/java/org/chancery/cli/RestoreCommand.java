@@ -47,7 +47,8 @@ final class RestoreCommand implements Runnable {
     }
 
     private void printResult(LedgerBackup.RestoreResult restored, ChanceryProperties properties) {
-        String signedAt = BackupCommand.TIME.format(restored.checkpoint().signedAt().atZone(properties.zone()));
+        String signedAt =
+                BackupCommand.TIME.format(restored.checkpoint().signedAt().atZone(properties.zone()));
         terminal.print(
                 "restore.done",
                 properties.data(),

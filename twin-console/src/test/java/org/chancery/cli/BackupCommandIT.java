@@ -25,8 +25,8 @@ import org.chancery.engine.DocumentService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
@@ -76,7 +76,8 @@ class BackupCommandIT {
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
         Map<String, String> environment =
                 Map.of("CHANCERY_ZONE", "Asia/Shanghai", "CHANCERY_DATABASE_PASSWORD", "secret", "HOME", "/root");
-        int code = ChanceryCommand.create(new CliTerminal(locale, out, out, environment, Optional::empty)).execute(arguments);
+        int code = ChanceryCommand.create(new CliTerminal(locale, out, out, environment, Optional::empty))
+                .execute(arguments);
         return new CommandResult(code, output.toString(StandardCharsets.UTF_8));
     }
 
@@ -154,12 +155,22 @@ class BackupCommandIT {
             assertThat(output.text).contains("THE PERSONAL DATA KEYS ARE NOT IN IT");
         }
         // The node is stopped now, so the command starts it for the backup.
-        CommandResult output = run(Locale.CHINA, "backup", backup, "--data", data.toString(), "--subject-keys", subjectKeys);
+        CommandResult output =
+                run(Locale.CHINA, "backup", backup, "--data", data.toString(), "--subject-keys", subjectKeys);
         assertThat(output.code).as(output.text).isZero();
         assertThat(output.text).contains("已备份", "个人密钥已写入 " + subjectKeys);
 
         String whole = temp.resolve("whole").toString();
-        output = run(Locale.ENGLISH, "restore", backup, "--data", whole, "--subject-keys", subjectKeys, "--checkpoint", data + "/voter-1/checkpoint");
+        output = run(
+                Locale.ENGLISH,
+                "restore",
+                backup,
+                "--data",
+                whole,
+                "--subject-keys",
+                subjectKeys,
+                "--checkpoint",
+                data + "/voter-1/checkpoint");
         assertThat(output.code).as(output.text).isZero();
         assertThat(output.text)
                 .contains("Restored the node", "Nothing is known to be missing", "./chancery run --data " + whole)
@@ -168,10 +179,14 @@ class BackupCommandIT {
         assertThat(readCitizenField("whole", number)).contains("650102199003074516");
         assertThat(run(Locale.ENGLISH, "restore", backup, "--data", whole).text())
                 .contains("is not empty");
-        assertThat(CommandRun.of("audit", "--data", whole).exit())
-                .isEqualTo(ExitCodes.OK);
+        assertThat(CommandRun.of("audit", "--data", whole).exit()).isEqualTo(ExitCodes.OK);
 
-        output = run(Locale.CHINA, "restore", backup, "--data", temp.resolve("unread").toString());
+        output = run(
+                Locale.CHINA,
+                "restore",
+                backup,
+                "--data",
+                temp.resolve("unread").toString());
         assertThat(output.text).contains("之后记录的内容已丢失", "个人信息无法读取");
         assertThat(readCitizenField("unread", number)).isEmpty();
     }
@@ -182,8 +197,14 @@ class BackupCommandIT {
         String subjectKeys = temp.resolve("person-keys").toString();
         String whole = temp.resolve("whole").toString();
         String number = submitInShard(temp.resolve("data"));
-        CommandResult made =
-                run(Locale.ENGLISH, "backup", backup, "--data", temp.resolve("data").toString(), "--subject-keys", subjectKeys);
+        CommandResult made = run(
+                Locale.ENGLISH,
+                "backup",
+                backup,
+                "--data",
+                temp.resolve("data").toString(),
+                "--subject-keys",
+                subjectKeys);
         assertThat(made.code).as(made.text).isZero();
         CommandResult restored = run(Locale.ENGLISH, "restore", backup, "--data", whole, "--subject-keys", subjectKeys);
         assertThat(restored.code).as(restored.text).isZero();
@@ -202,8 +223,7 @@ class BackupCommandIT {
         CommandRun repair = CommandRun.of("repair", "--data", whole, "--reason", "a row was edited in a drill");
         assertThat(repair.text()).containsSubsequence("Shard east", "1 of them were restored");
         assertThat(repair.exit()).isEqualTo(ExitCodes.OK);
-        CommandRun conformance =
-                CommandRun.of("audit", "--data", whole, "--conformance");
+        CommandRun conformance = CommandRun.of("audit", "--data", whole, "--conformance");
         assertThat(conformance.text())
                 .containsSubsequence("Shard main", "0 cases", "Shard east", "1 conformant so far");
     }

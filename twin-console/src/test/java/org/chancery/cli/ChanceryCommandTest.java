@@ -20,7 +20,8 @@ class ChanceryCommandTest {
 
     private static void assertHelp(CommandLine command) {
         String name = command.getCommandSpec().qualifiedName();
-        CommandRun help = CommandRun.of((name + " --help").substring("chancery ".length()).split(" "));
+        CommandRun help =
+                CommandRun.of((name + " --help").substring("chancery ".length()).split(" "));
         assertThat(help.text()).contains(name, "--version", "Exit codes:");
         assertThat(help.exit()).isZero();
         command.getSubcommands().values().stream()
@@ -30,7 +31,8 @@ class ChanceryCommandTest {
 
     @Test
     void completionCoversNestedCommandsAndOptions() {
-        assertThat(CommandRun.of("completion").text()).contains("complete -F", "add-algorithm", "--reason", "--findings");
+        assertThat(CommandRun.of("completion").text())
+                .contains("complete -F", "add-algorithm", "--reason", "--findings");
     }
 
     @ParameterizedTest
@@ -73,7 +75,10 @@ class ChanceryCommandTest {
         };
         for (Runnable bug : List.of(exception, error)) {
             CommandRun run = runWith(bug, "bug");
-            assertThat(run.text()).startsWith("chancery: ").contains("two lines").hasLineCount(1);
+            assertThat(run.text())
+                    .startsWith("chancery: ")
+                    .contains("two lines")
+                    .hasLineCount(1);
             assertThat(run.exit()).isEqualTo(ExitCodes.FAILED);
             assertThat(runWith(bug, "bug", "--stacktrace").text()).contains("\tat ");
         }

@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.chancery.DataDirectory;
-import org.chancery.ledger.raft.cluster.ClusterSetup;
-import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.PortAllocator;
 import org.chancery.ledger.SigningConfig;
@@ -56,7 +54,11 @@ class ClusterAuditIT {
             second.ledger().messaging().orElseThrow().setLeaderEligible(true);
             start(seats.get(2)).close(); // has run once and is now stopped
             int code = CommandRun.cli(Locale.ENGLISH, out, out)
-                .execute("audit", "--data=" + seats.get(2).data(), "--conformance", "--set=chancery.origin=" + ORIGIN);
+                    .execute(
+                            "audit",
+                            "--data=" + seats.get(2).data(),
+                            "--conformance",
+                            "--set=chancery.origin=" + ORIGIN);
             assertThat(code).as(output.toString(StandardCharsets.UTF_8)).isEqualTo(ExitCodes.OK);
         }
     }

@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.chancery.DataDirectory;
-import org.chancery.ledger.node.LedgerNode;
-import java.util.stream.Stream;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.verify.KeyHistory;
@@ -83,7 +81,8 @@ class KeysCommandIT {
         CommandResult noLine = run(Locale.ENGLISH, "rotate", "--algorithm", "sm2", "--officer", clerk);
         assertThat(noLine.code).isEqualTo(2);
         assertThat(noLine.err).contains("The key was not changed").contains("chancery.signatures.additional");
-        CommandResult noToken = run(Locale.ENGLISH, "rotate", "--algorithm", "p-256", "--label", "log-2", "--officer", clerk);
+        CommandResult noToken =
+                run(Locale.ENGLISH, "rotate", "--algorithm", "p-256", "--label", "log-2", "--officer", clerk);
         assertThat(noToken.err).contains("The key was not changed").contains("no token is configured");
 
         String sm2 = "--set=chancery.signatures.additional=sm2";
@@ -154,13 +153,25 @@ class KeysCommandIT {
                 List.of("rotate", "--algorithm", "rsa", "--officer", "a=b"),
                 List.of("rotate", "--algorithm", "sm2", "--label", "log-2", "--officer", "a=b"),
                 List.of("rotate", "--label", "log-2", "--officer", "a=b"),
-                List.of("stolen", "--since", "2026-11-20T00:00:00Z", "--key", "k", "--algorithm", "sm2", "--officer", "a=b"),
+                List.of(
+                        "stolen",
+                        "--since",
+                        "2026-11-20T00:00:00Z",
+                        "--key",
+                        "k",
+                        "--algorithm",
+                        "sm2",
+                        "--officer",
+                        "a=b"),
                 List.of("add-algorithm", "--officer", "a=b"),
                 List.of("remove-algorithm", "--algorithm", "ed25519", "--officer", "a=b"),
                 List.of("rotate", "--officer", "nobody"))) {
             CommandResult result = run(Locale.ENGLISH, subcommand.toArray(String[]::new));
             assertThat(result.code).as(subcommand.toString()).isEqualTo(2);
-            assertThat(result.err).contains("Nothing was changed").contains("chancery keys", "--help").hasLineCount(1);
+            assertThat(result.err)
+                    .contains("Nothing was changed")
+                    .contains("chancery keys", "--help")
+                    .hasLineCount(1);
         }
         CommandResult nowhere = run(Locale.ENGLISH, "rotate", "--officer", "a=" + directory.resolve("a.p12"));
         assertThat(nowhere.code).isEqualTo(2);

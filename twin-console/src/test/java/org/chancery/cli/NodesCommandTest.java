@@ -27,14 +27,16 @@ class NodesCommandTest {
 
     @Test
     void noPasswordIsAskedForWhereOthersCouldReadIt() {
-        assertThat(run("nodes", "--url", "http://192.0.2.7:8080", "--user", "admin", "list")).isEqualTo(ExitCodes.FAILED);
+        assertThat(run("nodes", "--url", "http://192.0.2.7:8080", "--user", "admin", "list"))
+                .isEqualTo(ExitCodes.FAILED);
         assertThat(output.toString(StandardCharsets.UTF_8)).contains("could be intercepted", "Nothing was sent");
         assertThat(passwordPrompts).hasValue(0);
     }
 
     @Test
     void nodeThatDoesNotAnswerIsReported() {
-        assertThat(run("nodes", "--url", "http://127.0.0.1:1", "--user", "admin", "list")).isEqualTo(ExitCodes.FAILED);
+        assertThat(run("nodes", "--url", "http://127.0.0.1:1", "--user", "admin", "list"))
+                .isEqualTo(ExitCodes.FAILED);
         assertThat(passwordPrompts).hasValue(1);
         assertThat(output.toString(StandardCharsets.UTF_8))
                 .contains("http://127.0.0.1:1")

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.chancery.DataDirectory;
-import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Suite;
@@ -67,7 +66,8 @@ class RekeyCommandTest {
                 .contains("./chancery keys stolen --since TIME", "--data " + data, "personal data keys");
         assertThat(Files.readAllLines(directory.resolve("voter-1/keys/group.keys")))
                 .hasSize(1 + 2 * 3);
-        assertThat(run(Locale.CHINA, data, "--lost", "voter-2").out).contains("组密钥已更换", "./chancery keys stolen --since 时间");
+        assertThat(run(Locale.CHINA, data, "--lost", "voter-2").out)
+                .contains("组密钥已更换", "./chancery keys stolen --since 时间");
         assertThat(run(Locale.ENGLISH, data).out).contains("generation").doesNotContain("stolen");
     }
 

@@ -1,10 +1,10 @@
 package org.chancery.console;
 
-import com.microsoft.playwright.options.AriaRole;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -60,8 +60,7 @@ public final class BrowserRetry {
         page.locator(".notice-problem").evaluateAll("notices => notices.forEach(notice => notice.dataset.read = '')");
     }
 
-
-/** Presses a button until the expected element appears. */
+    /** Presses a button until the expected element appears. */
     public static void press(Page page, String button, Locator expected) {
         until(
                 page,

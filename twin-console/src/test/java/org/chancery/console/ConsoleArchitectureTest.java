@@ -27,10 +27,10 @@ class ConsoleArchitectureTest {
             .resideInAPackage("org.chancery.console..")
             .should()
             .dependOnClassesThat(resideInAnyPackage(
-                    "org.chancery.engine.*..",
-                    "org.chancery.ledger.*..",
-                    "org.chancery.twin.*..",
-                    "org.chancery.processes..")
+                            "org.chancery.engine.*..",
+                            "org.chancery.ledger.*..",
+                            "org.chancery.twin.*..",
+                            "org.chancery.processes..")
                     .and(resideOutsideOfPackage("org.chancery.ledger.proof")));
 
     @ArchTest

@@ -1,6 +1,5 @@
 package org.chancery.console;
 
-import org.chancery.engine.DeviceService;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CityServices;
+import org.chancery.engine.DeviceService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.UserTaskService;
 import org.chancery.ledger.verify.VerifyCommand;

@@ -50,7 +50,6 @@ class EveryRouteIT {
         checks = List.of(
                 new RouteCheck(ANONYMOUS, "login", "", ".demo"),
                 new RouteCheck(ANONYMOUS, "verify", "", ".drop"),
-                
                 new RouteCheck(
                         ANONYMOUS,
                         "city/effects",

@@ -177,10 +177,7 @@ class ExternalTaskClientsIT {
     }
 
     private static List<LoginService.Entry> loginEntries(String name) {
-        return engine
-                .logins()
-                .entries(actor("auditor"), Optional.of(actor(name).personId()), false, 0, 10)
-                .stream()
+        return engine.logins().entries(actor("auditor"), Optional.of(actor(name).personId()), false, 0, 10).stream()
                 .map(LoginService.NodeEntry::entry)
                 .toList();
     }

@@ -84,13 +84,7 @@ final class LocalClusterFixture implements AutoCloseable {
 
     /** Starts a node that {@code cluster} does not manage. */
     void startNode(int number, Path data) throws IOException {
-        start(
-                "node-" + number,
-                Map.of(),
-                "run",
-                "--port=" + (port + number),
-                "--data=" + data,
-                "--profile=demo");
+        start("node-" + number, Map.of(), "run", "--port=" + (port + number), "--data=" + data, "--profile=demo");
         awaitLine("node-" + number, "Chancery is ready");
     }
 

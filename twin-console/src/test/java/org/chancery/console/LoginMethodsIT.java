@@ -136,8 +136,7 @@ class LoginMethodsIT {
                 .contains(new Actor(aygul, "amr", Set.of(Actor.Role.CLERK), Set.of("amr")));
         assertThat(application.getBean(DisplayNameResolver.class).name(aygul, Locale.CHINA))
                 .contains("Aygul Tursun");
-        OrganisationService organisation =
-                application.getBean(Engine.class).organisation();
+        OrganisationService organisation = application.getBean(Engine.class).organisation();
         await("her place on the list of staff")
                 .atMost(Duration.ofMillis((long) BrowserRetry.TIMEOUT_MILLIS))
                 .until(() -> organisation.chart(actor("admin")).toString().contains(aygul));

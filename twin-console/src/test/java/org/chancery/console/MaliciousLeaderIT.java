@@ -1,6 +1,5 @@
 package org.chancery.console;
 
-import org.chancery.cli.CommandRun;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,13 +20,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.chancery.cli.CommandRun;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseCertificationService.State;
 import org.chancery.engine.Engine;
-import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.node.LedgerNode;
@@ -300,17 +300,18 @@ class MaliciousLeaderIT {
     /** The external witness uses only the node's public endpoints and detects the tampering on its own. */
     private void assertExternalWitnessReports(String reason) throws IOException {
         console.awaitCheckpoint();
-        CommandRun witness = CommandRun.of("witness",
-                        "--org",
-                        "court.example/witness",
-                        "--log",
-                        console.address(),
-                        "--key-file",
-                        data.resolve("log.vkey").toString(),
-                        "--data",
-                        court.toString(),
-                        "--once");
-assertThat(witness.exit()).as(witness.text()).isZero();
+        CommandRun witness = CommandRun.of(
+                "witness",
+                "--org",
+                "court.example/witness",
+                "--log",
+                console.address(),
+                "--key-file",
+                data.resolve("log.vkey").toString(),
+                "--data",
+                court.toString(),
+                "--once");
+        assertThat(witness.exit()).as(witness.text()).isZero();
         try (Stream<Path> files = Files.walk(court)) {
             assertThat(files.filter(file -> file.getFileName().toString().equals("lawfulness.findings")))
                     .singleElement()

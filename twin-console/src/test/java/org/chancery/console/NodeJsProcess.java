@@ -1,6 +1,5 @@
 package org.chancery.console;
 
-import org.chancery.testkit.GeneratedPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.chancery.testkit.GeneratedPage;
 import org.chancery.testkit.Tool;
 
 /**

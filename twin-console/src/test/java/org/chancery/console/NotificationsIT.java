@@ -1,8 +1,8 @@
 package org.chancery.console;
 
-import static org.chancery.console.BrowserRetry.press;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.chancery.console.BrowserRetry.press;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;

@@ -78,7 +78,9 @@ class ProcessEditorIT {
                         }
                         try {
                             Object answer = method.invoke(real, given);
-                            return answer instanceof DraftService drafts ? withOutage(DraftService.class, drafts) : answer;
+                            return answer instanceof DraftService drafts
+                                    ? withOutage(DraftService.class, drafts)
+                                    : answer;
                         } catch (InvocationTargetException thrown) {
                             throw thrown.getCause();
                         }
@@ -275,7 +277,10 @@ class ProcessEditorIT {
     void modelIsSavedAsItWasOpenedButForWhatWasChanged() throws IOException {
         Map<String, String> models = new TreeMap<>();
         for (String directory : List.of(
-                "src/test/resources/modeler", "../process-models/src/main", "../features", System.getProperty("chancery.miwg", ""))) {
+                "src/test/resources/modeler",
+                "../process-models/src/main",
+                "../features",
+                System.getProperty("chancery.miwg", ""))) {
             models.putAll(directory.isEmpty() ? Map.of() : readModels(Path.of(directory)));
         }
         assertThat(models).containsKeys("foreign.bpmn", "est.bpmn");

@@ -1,6 +1,5 @@
 package org.chancery.console;
 
-import org.chancery.engine.DraftService;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +19,7 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.chancery.console.eventlog.EventLogExport.Format;
 import org.chancery.console.eventlog.EventLogSchemaValidator;
 import org.chancery.engine.Actor;
+import org.chancery.engine.DraftService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;

@@ -1,6 +1,5 @@
 package org.chancery.console;
 
-import org.chancery.processes.StarterServiceTemplate;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,6 +27,7 @@ import org.chancery.engine.DraftService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
+import org.chancery.processes.StarterServiceTemplate;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -149,9 +149,15 @@ class ReleaseApprovalIT {
         DraftService drafts = console.bean(Engine.class).service(DraftService.class);
         Actor author = RegistrationCaseFixture.actor(console, "analyst");
         ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(
-                drafts.create(author, "stall", "Stall", StarterServiceTemplate.files("stall", "Stall", "amr").texts()), 1);
+                drafts.create(
+                        author,
+                        "stall",
+                        "Stall",
+                        StarterServiceTemplate.files("stall", "Stall", "amr").texts()),
+                1);
         ModelFiles files = drafts.files(author, first);
-        Map<String, String> noted = Map.of("stall_en.properties", files.texts().get("stall_en.properties") + "\n# 2026\n");
+        Map<String, String> noted =
+                Map.of("stall_en.properties", files.texts().get("stall_en.properties") + "\n# 2026\n");
         drafts.save(
                 author, first, noted, files.filterBySuffix(ModelFiles.SCENARIO).keySet());
         Page analyst = console.openAs("analyst");

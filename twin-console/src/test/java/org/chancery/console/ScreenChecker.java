@@ -1,6 +1,5 @@
 package org.chancery.console;
 
-import org.chancery.console.shell.MessageBundles;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ScreenshotAnimations;
@@ -14,6 +13,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.chancery.console.shell.MessageBundles;
 
 /**
  * Checks a page at desktop, wide and phone widths, in light and dark mode, and records visible defects. With

@@ -72,7 +72,8 @@ final class ConfigurationPageGenerator {
             } else if (element.isRecord()) {
                 rows.append(rows(element, key + "[N]", source));
             } else {
-                rows.append("| `" + key + "` |" + defaultCell(setting) + "| " + meaning(type, setting, source) + " |\n");
+                rows.append(
+                        "| `" + key + "` |" + defaultCell(setting) + "| " + meaning(type, setting, source) + " |\n");
             }
         }
         return rows.toString();

@@ -49,7 +49,13 @@ final class MetricsPageGenerator {
             """;
 
     private static final WitnessStatus WITNESS = new WitnessStatus(
-            "NAME", "", new TreeHead(0, new Hash(new byte[32])), Optional.empty(), 0, Optional.empty(), Optional.empty());
+            "NAME",
+            "",
+            new TreeHead(0, new Hash(new byte[32])),
+            Optional.empty(),
+            0,
+            Optional.empty(),
+            Optional.empty());
 
     /** Supplies a business calendar, without which the calendar metrics are not registered. */
     private static final EngineConfig CONFIG = new EngineConfig(

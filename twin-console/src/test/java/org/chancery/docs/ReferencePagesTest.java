@@ -6,7 +6,8 @@ import org.junit.jupiter.api.Test;
 /** Keeps the generated reference pages current. Run it with {@code -Dchancery.regenerate} to rewrite them. */
 class ReferencePagesTest {
 
-    private static final String NOTICE = "<!-- Generated: ./chancery test ReferencePagesTest -Dchancery.regenerate -->\n";
+    private static final String NOTICE =
+            "<!-- Generated: ./chancery test ReferencePagesTest -Dchancery.regenerate -->\n";
 
     @Test
     void configurationPageIsCurrent() throws Exception {

@@ -1,7 +1,5 @@
 package org.chancery.twin;
 
-import org.chancery.twin.node.TwinNode;
-import org.chancery.engine.DeviceService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,12 +24,13 @@ import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CityServices;
+import org.chancery.engine.DeviceService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.HouseholdService;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
@@ -39,6 +38,7 @@ import org.chancery.ledger.verify.AnchorVerifier;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestSeed;
+import org.chancery.twin.node.TwinNode;
 import org.chancery.twin.projection.TwinJournalReplica;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -214,7 +214,8 @@ class AnchoredReadingsIT {
         assertThat(runVerify(own, 0)).contains(HOME.id() + " reported energy = 1834.5 for ");
 
         HouseholdService households = engine.service(HouseholdService.class);
-        engine.service(DeviceService.class).issueKeys(actorWithRole(Role.ADMINISTRATOR, "admin"), List.of(HOME.id()), "");
+        engine.service(DeviceService.class)
+                .issueKeys(actorWithRole(Role.ADMINISTRATOR, "admin"), List.of(HOME.id()), "");
         String erasure = households.requestErasure(
                 actorWithRole(Role.DATA_OFFICER, "one"), HOME.id(), 1, ErasureService.LegalBasis.PERSON_REQUEST);
         households.confirmErasure(actorWithRole(Role.DATA_OFFICER, "other"), erasure);

@@ -1,6 +1,5 @@
 package org.chancery.twin;
 
-import org.chancery.twin.node.TwinNode;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -12,8 +11,8 @@ import java.util.stream.Stream;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.PortAllocator;
 import org.chancery.ledger.SigningConfig;
@@ -22,6 +21,7 @@ import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.processes.city.CityServiceBundles;
 import org.chancery.rules.TestCalendar;
 import org.chancery.twin.ingest.FakeRoadsideGateway;
+import org.chancery.twin.node.TwinNode;
 
 /** Three in-process nodes on PostgreSQL, each with a voter, an engine and a twin. */
 final class CityClusterFixture implements AutoCloseable {

@@ -1,7 +1,5 @@
 package org.chancery.twin;
 
-import org.chancery.twin.simulation.SyntheticCity;
-import org.chancery.engine.CityCaseService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.twin.ClosedLoopCityFixture.AUDITOR;
@@ -25,6 +23,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.AlertService;
 import org.chancery.engine.AlertService.Alert;
 import org.chancery.engine.CaseService;
+import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.CityCase;
 import org.chancery.engine.DeviceService;
 import org.chancery.engine.Engine;
@@ -37,6 +36,7 @@ import org.chancery.twin.CityClusterFixture.Node;
 import org.chancery.twin.DeviceCommand.Stage;
 import org.chancery.twin.DeviceUplink.Report;
 import org.chancery.twin.ingest.FakeRoadsideGateway;
+import org.chancery.twin.simulation.SyntheticCity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,5 @@
 package org.chancery.twin;
 
-import org.chancery.twin.node.TwinNode;
-import org.chancery.twin.simulation.SimulatedCity;
-import org.chancery.engine.AlertService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -17,19 +14,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.engine.Actor;
+import org.chancery.engine.AlertService;
 import org.chancery.engine.AlertService.Alert;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.CityCase;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.processes.city.CityServiceBundles;
 import org.chancery.rules.TestCalendar;
+import org.chancery.twin.node.TwinNode;
+import org.chancery.twin.simulation.SimulatedCity;
 
 /**
  * A SUMO city connected to the real engine and twin over MQTT and TLS. The ledgers are in memory, so pauses cause no

@@ -1,7 +1,5 @@
 package org.chancery.twin;
 
-import org.chancery.twin.simulation.SyntheticCity;
-import org.chancery.twin.simulation.SimulatedCity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -21,8 +19,10 @@ import org.chancery.engine.CityCaseService.Effect;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
+import org.chancery.twin.simulation.SimulatedCity;
 import org.chancery.twin.simulation.SimulatedCity.Trip;
 import org.chancery.twin.simulation.SimulatedCity.TripType;
+import org.chancery.twin.simulation.SyntheticCity;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

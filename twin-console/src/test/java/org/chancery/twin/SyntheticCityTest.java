@@ -1,12 +1,12 @@
 package org.chancery.twin;
 
-import org.chancery.twin.simulation.SyntheticCity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.twin.simulation.SyntheticCity;
 import org.junit.jupiter.api.Test;
 
 class SyntheticCityTest {

@@ -18,14 +18,14 @@ class TwinArchitectureTest {
     static final ArchRule USES_ONLY_PUBLIC_APIS_AND_NO_FRAMEWORK = noClasses()
             .should()
             .dependOnClassesThat(resideInAnyPackage(
-                    "org.chancery",
-                    "org.chancery.console..",
-                    "org.chancery.engine.*..",
-                    "org.chancery.ledger.*..",
-                    "org.chancery.processes..",
-                    "org.operaton..",
-                    "org.springframework..",
-                    "com.vaadin..")
+                            "org.chancery",
+                            "org.chancery.console..",
+                            "org.chancery.engine.*..",
+                            "org.chancery.ledger.*..",
+                            "org.chancery.processes..",
+                            "org.operaton..",
+                            "org.springframework..",
+                            "com.vaadin..")
                     .and(resideOutsideOfPackage("org.chancery.ledger.proof")));
 
     @ArchTest

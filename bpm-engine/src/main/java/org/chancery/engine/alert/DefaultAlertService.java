@@ -309,10 +309,9 @@ public final class DefaultAlertService implements AlertService {
             return CommandIdContext.runWith(
                     record,
                     () -> transactions.runAs(actor, connection -> {
-                                step.accept(
-                                        new AlertEventRecorder(connection, actor, alert.orElse(id), clock.instant()));
-                                return id;
-                            }));
+                        step.accept(new AlertEventRecorder(connection, actor, alert.orElse(id), clock.instant()));
+                        return id;
+                    }));
         } finally {
             lock.unlock();
         }

@@ -88,7 +88,8 @@ public final class CaseAccessPolicy {
             return Optional.of(new Visibility(own, Set.of(), Optional.empty()));
         }
         Set<String> groups = groups(actor, file, cases);
-        return cases.hasTaskForGroups(file.rootId(), groups) && cases.findAccessVeto(file, actor).isEmpty()
+        return cases.hasTaskForGroups(file.rootId(), groups)
+                        && cases.findAccessVeto(file, actor).isEmpty()
                 ? Optional.of(new Visibility(false, Set.of(), Optional.of(visibleFields(groups, file))))
                 : Optional.empty();
     }
@@ -100,7 +101,8 @@ public final class CaseAccessPolicy {
 
     /** Returns whether one of the actor's groups, including as a substitute, has or had a task in the case. */
     public static boolean isInvolved(Actor actor, CaseEntity file, CaseRepository cases) {
-        return cases.hasTaskForGroups(file.rootId(), groups(actor, file, cases)) && cases.findAccessVeto(file, actor).isEmpty();
+        return cases.hasTaskForGroups(file.rootId(), groups(actor, file, cases))
+                && cases.findAccessVeto(file, actor).isEmpty();
     }
 
     /** Returns the groups in which the actor works on such a case, in person or as a substitute. */

@@ -1,6 +1,7 @@
 package org.chancery.engine.cases;
 
 import static org.chancery.engine.json.JsonCodec.JSON;
+
 import com.fasterxml.jackson.core.type.TypeReference;
 import java.io.IOException;
 import java.sql.Connection;

@@ -1,6 +1,5 @@
 package org.chancery.engine.cases;
 
-import org.chancery.engine.persistence.CaseExtension;
 import java.sql.Connection;
 import java.time.Clock;
 import java.time.Instant;
@@ -11,6 +10,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseExtension;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.sla.CaseSlaClock;
@@ -53,7 +53,8 @@ public final class CaseLifecycleListener implements ExecutionListener {
                 caseEntity.filter(found -> found.rootId().isEmpty());
         if (starting.isPresent()) {
             cases.updateRootId(starting.get().number(), instance.getProcessInstanceId());
-            CaseExtension.installed().forEach(module -> module.onCaseStarted(starting.get().number(), clock));
+            CaseExtension.installed()
+                    .forEach(module -> module.onCaseStarted(starting.get().number(), clock));
         } else if (caseEntity.isPresent() || ActorContext.current().isPresent()) {
             throw new EngineException.NotPermitted("case.start-by-application", Map.of());
         }
@@ -63,13 +64,12 @@ public final class CaseLifecycleListener implements ExecutionListener {
         Status status = endStatus(caseEntity, instance);
         Instant now = clock.instant();
         Connection connection = TransactionRunner.connection(Context.getCommandContext());
-new CaseSlaClock(connection, caseEntity.number(), caseEntity.rootId(), now).close();
+        new CaseSlaClock(connection, caseEntity.number(), caseEntity.rootId(), now).close();
         cases.markEnded(caseEntity.number(), status, now);
         CaseExtension.installed().forEach(module -> module.onCaseChanged(caseEntity.number(), clock));
         CaseExtension.installed().forEach(module -> module.onCaseEnded(connection, caseEntity, instance));
         if (status != caseEntity.status()) {
-            new CaseEventRecorder(connection, caseEntity.rootId())
-                    .recordStatus(status);
+            new CaseEventRecorder(connection, caseEntity.rootId()).recordStatus(status);
         }
     }
 

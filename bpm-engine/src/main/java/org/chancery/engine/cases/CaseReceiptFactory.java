@@ -1,6 +1,5 @@
 package org.chancery.engine.cases;
 
-import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import java.util.function.Function;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.gate.CommittedValueResolver;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.DeploymentLeafFinder;
@@ -25,7 +25,6 @@ import org.chancery.ledger.proof.ReceiptContents;
 
 /** Creates receipts for a case's records, disclosing the values that the recipient may see. */
 final class CaseReceiptFactory {
-
 
     private final Ledger ledger;
     private final DeploymentResourceCache files;
@@ -96,17 +95,17 @@ final class CaseReceiptFactory {
      */
     static boolean mayContainStatus(Leaf leaf, String pseudonym) {
         JsonNode record = JsonCodec.parseRecord(leaf);
-            if (record.has("transitionsHash") && record.path("transitions").isEmpty()) {
+        if (record.has("transitionsHash") && record.path("transitions").isEmpty()) {
+            return true;
+        }
+        for (JsonNode transition : record.path("transitions")) {
+            JsonNode caseName = transition.has("case") ? transition.path("case") : record.path("case");
+            if (transition.path("type").asText().equals("status")
+                    && caseName.asText().equals(pseudonym)) {
                 return true;
             }
-            for (JsonNode transition : record.path("transitions")) {
-                JsonNode caseName = transition.has("case") ? transition.path("case") : record.path("case");
-                if (transition.path("type").asText().equals("status")
-                        && caseName.asText().equals(pseudonym)) {
-                    return true;
-                }
-            }
-            return false;
+        }
+        return false;
     }
 
     /**

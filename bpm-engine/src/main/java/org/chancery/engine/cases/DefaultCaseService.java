@@ -1,17 +1,11 @@
 package org.chancery.engine.cases;
 
-import org.operaton.bpm.engine.ProcessEngine;
-import org.chancery.engine.model.DefaultModelService;
-import org.chancery.ledger.Ledger;
-import org.chancery.ledger.SubjectKeyStore;
-import org.chancery.engine.gate.PrivatePart;
-import java.util.function.Function;
-import org.chancery.ledger.Leaf;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.DecisionReevaluation;
@@ -20,13 +14,19 @@ import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.backtest.CaseRecordLocator;
 import org.chancery.engine.backtest.DecisionReevaluator;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.task.ActorAuthority;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.proof.CaseProofPage;
+import org.operaton.bpm.engine.ProcessEngine;
 
 /** Implements the case service. Each call checks what the actor may see and reads in one transaction. */
 public final class DefaultCaseService implements CaseService {
@@ -41,19 +41,24 @@ public final class DefaultCaseService implements CaseService {
     private final HistoricCaseReader pastViews;
     private final DecisionReevaluator reevaluator;
 
-    public DefaultCaseService(TransactionRunner transactions,
+    public DefaultCaseService(
+            TransactionRunner transactions,
             CaseStarter starter,
             CaseAccessPolicy rights,
-            ProcessEngine engine, DefaultModelService models, SubjectKeyStore keys, Ledger ledger, Function<Leaf, Optional<PrivatePart>> decryptor) {
+            ProcessEngine engine,
+            DefaultModelService models,
+            SubjectKeyStore keys,
+            Ledger ledger,
+            Function<Leaf, Optional<PrivatePart>> decryptor) {
         this.transactions = transactions;
         this.starter = starter;
         this.rights = rights;
         this.fields = new CaseFieldReader(engine.getHistoryService(), models, keys);
-this.position = new CasePositionReader(engine, models.files());
-this.trail = new AuditTrailReader(ledger, models.files(), decryptor);
-this.receipts = new CaseReceiptFactory(ledger, models.files(), keys, decryptor);
-this.pastViews = new HistoricCaseReader(ledger, decryptor, models.files(), fields);
-this.reevaluator = new DecisionReevaluator(transactions, ledger, decryptor);
+        this.position = new CasePositionReader(engine, models.files());
+        this.trail = new AuditTrailReader(ledger, models.files(), decryptor);
+        this.receipts = new CaseReceiptFactory(ledger, models.files(), keys, decryptor);
+        this.pastViews = new HistoricCaseReader(ledger, decryptor, models.files(), fields);
+        this.reevaluator = new DecisionReevaluator(transactions, ledger, decryptor);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.chancery.engine.cases;
 
-import org.chancery.engine.json.JsonCodec;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.time.Instant;
@@ -12,6 +11,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CaseCertificationService.FindingRef;
 import org.chancery.engine.CaseCertificationService.Person;
 import org.chancery.engine.gate.RecordDigests;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.register.RegisterRepository;
 
 /**
@@ -98,16 +98,16 @@ final class DeviationRepository {
 
     private static String toJson(Person by, String name, String value) {
         return JsonCodec.write(Map.of(
-                    "by",
-                    by.id(),
-                    "org",
-                    by.organisation(),
-                    "role",
-                    by.role().name(),
-                    "at",
-                    by.at().toString(),
-                    name,
-                    value));
+                "by",
+                by.id(),
+                "org",
+                by.organisation(),
+                "role",
+                by.role().name(),
+                "at",
+                by.at().toString(),
+                name,
+                value));
     }
 
     private static Person toPerson(Map<String, String> value) {

@@ -1,6 +1,7 @@
 package org.chancery.engine.cases;
 
 import static org.chancery.engine.json.JsonCodec.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.Connection;
@@ -33,7 +34,6 @@ public final class PublicReasonValidator {
     private static final Pattern SEPARATORS = Pattern.compile("[\\p{Z}\\p{P}\\p{S}]");
     /** Shorter values, such as a share of 5, occur in many texts by chance. */
     private static final int MIN_VALUE_LENGTH = 2;
-
 
     private final SubjectKeyStore keys;
 

@@ -1,6 +1,5 @@
 package org.chancery.engine.cases;
 
-import org.chancery.engine.persistence.CaseExtension;
 import java.sql.Connection;
 import java.time.Clock;
 import java.time.Instant;
@@ -16,6 +15,7 @@ import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseExtension;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.CaseSubjectIds;
 import org.chancery.engine.persistence.PersonalFieldRepository;

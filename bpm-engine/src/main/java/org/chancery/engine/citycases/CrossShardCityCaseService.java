@@ -1,6 +1,5 @@
 package org.chancery.engine.citycases;
 
-import org.chancery.engine.routing.CrossShardService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.routing.CrossShardService;
 
 /** Collects the tasks that read the twin, which may be in any shard and run on its leader. */
 public interface CrossShardCityCaseService extends CityCaseService, CrossShardService {

@@ -74,9 +74,9 @@ public final class DefaultCityCaseService implements CityCaseService {
         return CommandIdContext.runWith(
                 record,
                 () -> transactions.runAs(actor, connection -> {
-                            starter.open(connection, service, facts, key);
-                            return RecordId.format(record);
-                        }));
+                    starter.open(connection, service, facts, key);
+                    return RecordId.format(record);
+                }));
     }
 
     @Override

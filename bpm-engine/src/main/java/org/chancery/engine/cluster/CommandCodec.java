@@ -1,19 +1,17 @@
 package org.chancery.engine.cluster;
 
-import org.chancery.engine.command.ServiceRegistry;
-import org.chancery.engine.command.ServiceCall;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
-import java.lang.reflect.Type;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
+import java.lang.reflect.Type;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
@@ -27,27 +25,31 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.identity.RequestTraceContext;
 
 /** Encodes commands and responses as JSON, for nodes on the same or adjacent releases. */
 final class CommandCodec {
 
-    private static final ObjectMapper JSON = new ObjectMapper().registerModules(new Jdk8Module(), new JavaTimeModule())
-.setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE) // a record is its components only
-.disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .registerModules(new Jdk8Module(), new JavaTimeModule())
+            .setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE) // a record is its components only
+            .disable(
+                    SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
 
     private static final String INSTANT = "$instant";
 
     private CommandCodec() {}
 
     /**
- * A forwarded command.
- *
- * @param id the id that its record will have
- * @param term the term of the latest record known to the sender
- */
-@JsonIgnoreProperties(ignoreUnknown = true)
-record Request(UUID id, long term, String command, List<JsonNode> arguments, Optional<String> trace) {}
+     * A forwarded command.
+     *
+     * @param id the id that its record will have
+     * @param term the term of the latest record known to the sender
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Request(UUID id, long term, String command, List<JsonNode> arguments, Optional<String> trace) {}
 
     /**
      * The result of a command.
@@ -57,33 +59,45 @@ record Request(UUID id, long term, String command, List<JsonNode> arguments, Opt
     record Response(Object result, long size) {}
 
     static byte[] encode(UUID id, ServiceCall call, long term) {
-List<JsonNode> arguments = call.arguments().stream().<JsonNode>map(JSON::valueToTree).toList();
-return toBytes(new Request(id, term, call.command().orElseThrow().value(), arguments, RequestTraceContext.current()));
-}
+        List<JsonNode> arguments =
+                call.arguments().stream().<JsonNode>map(JSON::valueToTree).toList();
+        return toBytes(
+                new Request(id, term, call.command().orElseThrow().value(), arguments, RequestTraceContext.current()));
+    }
 
-static Request decodeRequest(byte[] text) {
-try { return JSON.readValue(text, Request.class); } catch (IOException e) { throw new IllegalArgumentException("cannot decode a forwarded command", e); }
-}
+    static Request decodeRequest(byte[] text) {
+        try {
+            return JSON.readValue(text, Request.class);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("cannot decode a forwarded command", e);
+        }
+    }
 
-/** @throws EngineException.NotPermitted if this node has no such command */
-static ServiceCall decodeCall(Request request, ServiceRegistry registry) {
-ServiceRegistry.RegisteredCommand command = registry.commands().get(request.command());
-if (command == null || command.method().getParameterCount() != request.arguments().size()) { throw new EngineException.NotPermitted("nodes.other-release", Map.of()); }
-Type[] types = command.method().getGenericParameterTypes();
-Object[] arguments = new Object[types.length];
-Arrays.setAll(arguments, index -> decodeValue(request.arguments().get(index), types[index]));
-return new ServiceCall(command.service(), command.method(), Arrays.asList(arguments));
-}
+    /** @throws EngineException.NotPermitted if this node has no such command */
+    static ServiceCall decodeCall(Request request, ServiceRegistry registry) {
+        ServiceRegistry.RegisteredCommand command = registry.commands().get(request.command());
+        if (command == null
+                || command.method().getParameterCount() != request.arguments().size()) {
+            throw new EngineException.NotPermitted("nodes.other-release", Map.of());
+        }
+        Type[] types = command.method().getGenericParameterTypes();
+        Object[] arguments = new Object[types.length];
+        Arrays.setAll(arguments, index -> decodeValue(request.arguments().get(index), types[index]));
+        return new ServiceCall(command.service(), command.method(), Arrays.asList(arguments));
+    }
 
-private static Object decodeValue(JsonNode value, Type type) {
-try { return type == void.class ? null : JSON.treeToValue(value, JSON.constructType(type));
-} catch (JsonProcessingException e) {
-// omit the cause: its message quotes the value, which may be personal data
-throw new IllegalArgumentException("a forwarded value is not a valid " + type.getTypeName());
-}
-}
+    private static Object decodeValue(JsonNode value, Type type) {
+        try {
+            return type == void.class ? null : JSON.treeToValue(value, JSON.constructType(type));
+        } catch (JsonProcessingException e) {
+            // omit the cause: its message quotes the value, which may be personal data
+            throw new IllegalArgumentException("a forwarded value is not a valid " + type.getTypeName());
+        }
+    }
 
-static byte[] encode(Response response) { return toBytes(response); }
+    static byte[] encode(Response response) {
+        return toBytes(response);
+    }
 
     static byte[] encode(EngineException error) {
         ObjectNode text = JSON.createObjectNode();
@@ -100,7 +114,9 @@ static byte[] encode(Response response) { return toBytes(response); }
             if (json.has("error")) {
                 throw decodeError(json);
             }
-            return new Response(decodeValue(json.path("result"), resultType), json.path("size").asLong());
+            return new Response(
+                    decodeValue(json.path("result"), resultType),
+                    json.path("size").asLong());
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot decode the response from another node", e);
         }

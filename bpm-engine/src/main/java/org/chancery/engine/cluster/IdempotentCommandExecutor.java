@@ -1,10 +1,5 @@
 package org.chancery.engine.cluster;
 
-import org.chancery.engine.command.ServiceCall;
-import java.util.function.Supplier;
-import org.chancery.engine.RecordId;
-import org.chancery.engine.command.ServiceInvoker;
-import org.chancery.engine.command.ServiceRegistry;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -12,7 +7,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.RecordId;
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.command.ServiceInvoker;
+import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.ledger.AppendResult;
@@ -31,7 +31,7 @@ final class IdempotentCommandExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(IdempotentCommandExecutor.class);
 
     private final ServiceRegistry registry;
-private final ServiceInvoker next;
+    private final ServiceInvoker next;
     private final Ledger ledger;
     private final BooleanSupplier open;
     private final Map<UUID, CompletableFuture<Object>> inFlight = new ConcurrentHashMap<>();
@@ -39,7 +39,7 @@ private final ServiceInvoker next;
     /** @param open whether this node can currently write */
     IdempotentCommandExecutor(ServiceRegistry registry, ServiceInvoker next, Ledger ledger, BooleanSupplier open) {
         this.registry = registry;
-this.next = next;
+        this.next = next;
         this.ledger = ledger;
         this.open = open;
     }
@@ -58,7 +58,9 @@ this.next = next;
             if (!open.getAsBoolean()) {
                 throw notWritable();
             }
-            Object outcome = !firstAttempt && isRecorded(id) ? previousResult(id, command) : CommandIdContext.runWith(id, () -> next.invoke(command.get()));
+            Object outcome = !firstAttempt && isRecorded(id)
+                    ? previousResult(id, command)
+                    : CommandIdContext.runWith(id, () -> next.invoke(command.get()));
             if (!sawCurrentState(id)) {
                 throw new EngineException.NotCurrent(null);
             }
@@ -76,14 +78,15 @@ this.next = next;
         }
     }
 
-/** Returns the result of a committed command. Never rejects it, because a rejection means that nothing changed. */
-private Object previousResult(UUID id, Supplier<ServiceCall> command) {
-try {
-Optional<ServiceCall> retry = command.get().retryCall();
-return retry.isPresent() ? next.invoke(retry.get()) : RecordId.format(id);
-} catch (RuntimeException e) { throw new EngineException.UnknownOutcome(id, e); }
-}
-
+    /** Returns the result of a committed command. Never rejects it, because a rejection means that nothing changed. */
+    private Object previousResult(UUID id, Supplier<ServiceCall> command) {
+        try {
+            Optional<ServiceCall> retry = command.get().retryCall();
+            return retry.isPresent() ? next.invoke(retry.get()) : RecordId.format(id);
+        } catch (RuntimeException e) {
+            throw new EngineException.UnknownOutcome(id, e);
+        }
+    }
 
     private EngineException notWritable() {
         return isDiskFull() ? new EngineException.DiskFull(null) : new EngineException.NotCurrent(null);
@@ -144,11 +147,15 @@ return retry.isPresent() ? next.invoke(retry.get()) : RecordId.format(id);
         return open.getAsBoolean() && ledger.writableTerm().isPresent();
     }
 
-/** Encodes a command's result. On failure the outcome is unknown until the next leader reports it. */
-private byte[] encodeResult(UUID id, Object result) {
-try { return CommandCodec.encode(new CommandCodec.Response(result, ledger.head().size())); } catch (RuntimeException stopped) { throw new EngineException.UnknownOutcome(id, stopped); }
-}
-
+    /** Encodes a command's result. On failure the outcome is unknown until the next leader reports it. */
+    private byte[] encodeResult(UUID id, Object result) {
+        try {
+            return CommandCodec.encode(
+                    new CommandCodec.Response(result, ledger.head().size()));
+        } catch (RuntimeException stopped) {
+            throw new EngineException.UnknownOutcome(id, stopped);
+        }
+    }
 
     /** Makes a retry wait for the running attempt; two transactions with one id would be treated as one. */
     private static Object awaitFirstAttempt(CompletableFuture<Object> existing) {
@@ -172,10 +179,12 @@ try { return CommandCodec.encode(new CommandCodec.Response(result, ledger.head()
     byte[] handleRequest(byte[] payload) {
         try {
             CommandCodec.Request request = CommandCodec.decodeRequest(payload);
-if (request.term() < ledger.writableTerm().orElse(Long.MAX_VALUE)) { throw notWritable(); }
-Supplier<ServiceCall> command = () -> CommandCodec.decodeCall(request, registry);
-Object outcome = RequestTraceContext.runWith(request.trace(), () -> execute(request.id(), command, false));
-return encodeResult(request.id(), outcome);
+            if (request.term() < ledger.writableTerm().orElse(Long.MAX_VALUE)) {
+                throw notWritable();
+            }
+            Supplier<ServiceCall> command = () -> CommandCodec.decodeCall(request, registry);
+            Object outcome = RequestTraceContext.runWith(request.trace(), () -> execute(request.id(), command, false));
+            return encodeResult(request.id(), outcome);
         } catch (EngineException rejection) {
             if (rejection instanceof EngineException.Failed) {
                 LOG.warn("A forwarded command failed", rejection);

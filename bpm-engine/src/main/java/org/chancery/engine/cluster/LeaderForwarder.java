@@ -1,18 +1,18 @@
 package org.chancery.engine.cluster;
 
-import org.chancery.engine.command.ServiceCall;
-import org.chancery.engine.Command;
-import java.util.function.BooleanSupplier;
-import org.chancery.engine.command.ServiceInvoker;
-import org.chancery.engine.command.ServiceRegistry;
-import org.chancery.ledger.Ledger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.chancery.engine.Command;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.command.ServiceInvoker;
+import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,37 +45,43 @@ public final class LeaderForwarder implements ServiceInvoker {
     private final ClusterMessaging members;
     private final IdempotentCommandExecutor executor;
     private final ServiceInvoker next;
-private final Replay replay;
+    private final Replay replay;
 
-/** The progress of applying the ledger to this node's state. */
-public interface Replay {
+    /** The progress of applying the ledger to this node's state. */
+    public interface Replay {
 
-/** Returns whether replay has stopped permanently. */
-boolean hasDiverged();
+        /** Returns whether replay has stopped permanently. */
+        boolean hasDiverged();
 
-/** Waits until the given number of leaves is applied; returns false on timeout. */
-boolean await(long size);
-}
+        /** Waits until the given number of leaves is applied; returns false on timeout. */
+        boolean await(long size);
+    }
 
-/**
- * Also registers this node to execute forwarded commands while it is the leader.
- *
- * @param next executes calls on this node
- * @param open whether this node can currently write
- */
-public LeaderForwarder(ServiceRegistry registry, ServiceInvoker next, Ledger ledger, ClusterMessaging members, BooleanSupplier open, Replay replay) {
-this.members = members;
-this.executor = new IdempotentCommandExecutor(registry, next, ledger, open);
-this.next = next;
-this.replay = replay;
-members.registerHandler(TOPIC, executor::handleRequest);
-}
+    /**
+     * Also registers this node to execute forwarded commands while it is the leader.
+     *
+     * @param next executes calls on this node
+     * @param open whether this node can currently write
+     */
+    public LeaderForwarder(
+            ServiceRegistry registry,
+            ServiceInvoker next,
+            Ledger ledger,
+            ClusterMessaging members,
+            BooleanSupplier open,
+            Replay replay) {
+        this.members = members;
+        this.executor = new IdempotentCommandExecutor(registry, next, ledger, open);
+        this.next = next;
+        this.replay = replay;
+        members.registerHandler(TOPIC, executor::handleRequest);
+    }
 
-@Override
-public Object invoke(ServiceCall call) {
-Optional<Command> command = call.command();
-return command.isPresent() ? execute(call, command.get()) : next.invoke(call);
-}
+    @Override
+    public Object invoke(ServiceCall call) {
+        Optional<Command> command = call.command();
+        return command.isPresent() ? execute(call, command.get()) : next.invoke(call);
+    }
 
     /**
      * Executes a command on the leader. Its changes are readable on this node when this returns.
@@ -145,13 +151,17 @@ return command.isPresent() ? execute(call, command.get()) : next.invoke(call);
             return new CommandCodec.Response(executor.execute(id, () -> call, firstAttempt), LOCAL_COMMIT);
         }
         byte[] response = send(leader.get(), id, call);
-try { return CommandCodec.decodeResponse(response, call.method().getGenericReturnType());
-} catch (IllegalArgumentException unreadable) { throw new EngineException.UnknownOutcome(id, unreadable); }
+        try {
+            return CommandCodec.decodeResponse(response, call.method().getGenericReturnType());
+        } catch (IllegalArgumentException unreadable) {
+            throw new EngineException.UnknownOutcome(id, unreadable);
+        }
     }
 
     private byte[] send(String leader, UUID id, ServiceCall call) {
         try {
-            return members.request(leader, TOPIC, CommandCodec.encode(id, call, executor.latestTerm()), REQUEST_TIMEOUT);
+            return members.request(
+                    leader, TOPIC, CommandCodec.encode(id, call, executor.latestTerm()), REQUEST_TIMEOUT);
         } catch (LedgerException e) {
             throw new NoResponseException(leader, e);
         }

@@ -1,7 +1,7 @@
 package org.chancery.engine.cluster;
 
-import org.chancery.engine.Command;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Command;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RowRestoration;
 

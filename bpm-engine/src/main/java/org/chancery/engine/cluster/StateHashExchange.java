@@ -1,6 +1,7 @@
 package org.chancery.engine.cluster;
 
 import static org.chancery.engine.json.JsonCodec.JSON;
+
 import com.fasterxml.jackson.core.type.TypeReference;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,10 +1,10 @@
 package org.chancery.engine.command;
 
-import java.util.List;
-import org.chancery.engine.Command;
 import java.lang.reflect.InvocationTargetException;
-import java.util.Optional;
 import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.Command;
 
 /**
  * One call to a service.
@@ -13,24 +13,33 @@ import java.lang.reflect.Method;
  */
 public record ServiceCall(Class<?> service, Method method, List<Object> arguments) {
 
-/** Returns the command's declaration; empty for a query. */
-public Optional<Command> command() { return Optional.ofNullable(method.getAnnotation(Command.class)); }
+    /** Returns the command's declaration; empty for a query. */
+    public Optional<Command> command() {
+        return Optional.ofNullable(method.getAnnotation(Command.class));
+    }
 
-/** Returns the call that supplies a committed command's result; see {@link Command#onRetry}. */
-public Optional<ServiceCall> retryCall() {
-return ServiceRegistry.findRetryMethod(method).map(retry -> new ServiceCall(service, retry, arguments));
-}
+    /** Returns the call that supplies a committed command's result; see {@link Command#onRetry}. */
+    public Optional<ServiceCall> retryCall() {
+        return ServiceRegistry.findRetryMethod(method).map(retry -> new ServiceCall(service, retry, arguments));
+    }
 
-/** Calls the method on an implementation, and throws what it throws. */
-public Object invokeOn(Object target) {
-try { return method.invoke(target, arguments.toArray());
-} catch (InvocationTargetException e) {
-if (e.getCause() instanceof Error error) { throw error; }
-throw e.getCause() instanceof RuntimeException runtime ? runtime : new IllegalStateException(e.getCause());
-} catch (IllegalAccessException e) { throw new IllegalStateException(service.getName() + " must be public", e); }
-}
+    /** Calls the method on an implementation, and throws what it throws. */
+    public Object invokeOn(Object target) {
+        try {
+            return method.invoke(target, arguments.toArray());
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException runtime ? runtime : new IllegalStateException(e.getCause());
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(service.getName() + " must be public", e);
+        }
+    }
 
-/** Omits the arguments, which may be personal data. */
-@Override
-public String toString() { return service.getSimpleName() + "." + method.getName(); }
+    /** Omits the arguments, which may be personal data. */
+    @Override
+    public String toString() {
+        return service.getSimpleName() + "." + method.getName();
+    }
 }

@@ -4,6 +4,6 @@ package org.chancery.engine.command;
 @FunctionalInterface
 public interface ServiceInvoker {
 
-/** Returns the call's result; null for a void method. Must be thread-safe. */
-Object invoke(ServiceCall call);
+    /** Returns the call's result; null for a void method. Must be thread-safe. */
+    Object invoke(ServiceCall call);
 }

@@ -1,13 +1,13 @@
 package org.chancery.engine.command;
 
-import java.util.List;
 import java.lang.reflect.InvocationHandler;
-import java.util.function.UnaryOperator;
-import java.util.Arrays;
-import org.chancery.engine.EngineServices;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import org.chancery.engine.EngineServices;
 
 /**
  * Presents an interceptor chain as service interfaces. Default methods run on the proxy, so each call that they make
@@ -15,22 +15,32 @@ import java.lang.reflect.Proxy;
  */
 public final class ServiceProxies implements EngineServices {
 
-private final UnaryOperator<Class<?>> interfaces;
-private final ServiceInvoker chain;
-private final Map<Class<?>, Object> proxies = new ConcurrentHashMap<>();
+    private final UnaryOperator<Class<?>> interfaces;
+    private final ServiceInvoker chain;
+    private final Map<Class<?>, Object> proxies = new ConcurrentHashMap<>();
 
-/** @param interfaces maps a service to the interface that its proxy implements: itself or an extension */
-public ServiceProxies(UnaryOperator<Class<?>> interfaces, ServiceInvoker chain) { this.interfaces = interfaces; this.chain = chain; }
+    /** @param interfaces maps a service to the interface that its proxy implements: itself or an extension */
+    public ServiceProxies(UnaryOperator<Class<?>> interfaces, ServiceInvoker chain) {
+        this.interfaces = interfaces;
+        this.chain = chain;
+    }
 
-@Override
-public <T> T service(Class<T> type) { return type.cast(proxies.computeIfAbsent(type, this::createProxy)); }
+    @Override
+    public <T> T service(Class<T> type) {
+        return type.cast(proxies.computeIfAbsent(type, this::createProxy));
+    }
 
-private Object createProxy(Class<?> service) {
-Class<?> type = interfaces.apply(service);
-return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-if (method.getDeclaringClass() == Object.class) { return method.getName().equals("equals") ? proxy == arguments[0] : method.invoke(service); }
-if (method.isDefault()) { return InvocationHandler.invokeDefault(proxy, method, arguments); }
-return chain.invoke(new ServiceCall(service, method, arguments == null ? List.of() : Arrays.asList(arguments)));
-});
-}
+    private Object createProxy(Class<?> service) {
+        Class<?> type = interfaces.apply(service);
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+            if (method.getDeclaringClass() == Object.class) {
+                return method.getName().equals("equals") ? proxy == arguments[0] : method.invoke(service);
+            }
+            if (method.isDefault()) {
+                return InvocationHandler.invokeDefault(proxy, method, arguments);
+            }
+            return chain.invoke(
+                    new ServiceCall(service, method, arguments == null ? List.of() : Arrays.asList(arguments)));
+        });
+    }
 }

@@ -1,85 +1,109 @@
 package org.chancery.engine.command;
 
-import java.util.Collections;
-import java.util.List;
-import org.chancery.engine.Command;
-import org.chancery.engine.EngineServices;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.util.Optional;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.chancery.engine.Command;
+import org.chancery.engine.EngineServices;
 
 /** The service implementations of one shard, and the last link of its interceptor chain. Thread-safe. */
 public final class ServiceRegistry implements ServiceInvoker {
 
-private record Registration(Class<?> type, Object implementation, Class<?> crossShard) {}
+    private record Registration(Class<?> type, Object implementation, Class<?> crossShard) {}
 
-/** A command method and the service that it belongs to. */
-public record RegisteredCommand(Class<?> service, Method method) {}
+    /** A command method and the service that it belongs to. */
+    public record RegisteredCommand(Class<?> service, Method method) {}
 
-private final Map<Class<?>, Registration> services = new ConcurrentHashMap<>();
-private final Map<String, RegisteredCommand> commands = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Registration> services = new ConcurrentHashMap<>();
+    private final Map<String, RegisteredCommand> commands = new ConcurrentHashMap<>();
 
-/**
- * Registers a service whose calls each concern one shard.
- *
- * @throws IllegalArgumentException if the service or a command's name is taken, or a {@link Command} is declared wrongly
- */
-public <T> void register(Class<T> type, T implementation) { register(type, implementation, type); }
+    /**
+     * Registers a service whose calls each concern one shard.
+     *
+     * @throws IllegalArgumentException if the service or a command's name is taken, or a {@link Command} is declared wrongly
+     */
+    public <T> void register(Class<T> type, T implementation) {
+        register(type, implementation, type);
+    }
 
-/**
- * Registers a service with methods that span shards.
- *
- * @param crossShard overrides those methods; see {@link org.chancery.engine.routing.CrossShardService}
- */
-public <T> void register(Class<T> type, T implementation, Class<? extends T> crossShard) {
-for (Class<?> proxied : List.of(type, crossShard)) {
-require(proxied.isInterface() && Modifier.isPublic(proxied.getModifiers()), proxied, "must be a public interface");
-}
-require(services.putIfAbsent(type, new Registration(type, implementation, crossShard)) == null, type, "is already registered");
-for (Method method : type.getMethods()) {
-if (method.isAnnotationPresent(Command.class)) { registerCommand(type, method); }
-}
-}
+    /**
+     * Registers a service with methods that span shards.
+     *
+     * @param crossShard overrides those methods; see {@link org.chancery.engine.routing.CrossShardService}
+     */
+    public <T> void register(Class<T> type, T implementation, Class<? extends T> crossShard) {
+        for (Class<?> proxied : List.of(type, crossShard)) {
+            require(
+                    proxied.isInterface() && Modifier.isPublic(proxied.getModifiers()),
+                    proxied,
+                    "must be a public interface");
+        }
+        require(
+                services.putIfAbsent(type, new Registration(type, implementation, crossShard)) == null,
+                type,
+                "is already registered");
+        for (Method method : type.getMethods()) {
+            if (method.isAnnotationPresent(Command.class)) {
+                registerCommand(type, method);
+            }
+        }
+    }
 
-private void registerCommand(Class<?> type, Method method) {
-require(!method.isDefault(), method, "is a default method, so it cannot be a command");
-Class<?> result = method.getReturnType();
-boolean recoverable = findRetryMethod(method).map(retry -> retry.getGenericReturnType().equals(method.getGenericReturnType())).orElse(result == void.class || result == String.class);
-require(recoverable, method, "needs an onRetry method with the same return type");
-String name = method.getAnnotation(Command.class).value();
-require(commands.putIfAbsent(name, new RegisteredCommand(type, method)) == null, name, "names two commands");
-}
+    private void registerCommand(Class<?> type, Method method) {
+        require(!method.isDefault(), method, "is a default method, so it cannot be a command");
+        Class<?> result = method.getReturnType();
+        boolean recoverable = findRetryMethod(method)
+                .map(retry -> retry.getGenericReturnType().equals(method.getGenericReturnType()))
+                .orElse(result == void.class || result == String.class);
+        require(recoverable, method, "needs an onRetry method with the same return type");
+        String name = method.getAnnotation(Command.class).value();
+        require(commands.putIfAbsent(name, new RegisteredCommand(type, method)) == null, name, "names two commands");
+    }
 
-static Optional<Method> findRetryMethod(Method command) {
-String name = command.getAnnotation(Command.class).onRetry();
-try {
-return name.isEmpty() ? Optional.empty() : Optional.of(command.getDeclaringClass().getMethod(name, command.getParameterTypes()));
-} catch (NoSuchMethodException e) {
-throw new IllegalArgumentException(command + " needs an onRetry method with the same parameters", e);
-}
-}
+    static Optional<Method> findRetryMethod(Method command) {
+        String name = command.getAnnotation(Command.class).onRetry();
+        try {
+            return name.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(command.getDeclaringClass().getMethod(name, command.getParameterTypes()));
+        } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException(command + " needs an onRetry method with the same parameters", e);
+        }
+    }
 
-/** Returns the commands by their names in the cluster protocol. Other nodes can call nothing else. */
-public Map<String, RegisteredCommand> commands() { return Collections.unmodifiableMap(commands); }
+    /** Returns the commands by their names in the cluster protocol. Other nodes can call nothing else. */
+    public Map<String, RegisteredCommand> commands() {
+        return Collections.unmodifiableMap(commands);
+    }
 
-/** Returns one shard's services, called through the given chain. */
-public EngineServices proxies(ServiceInvoker chain) { return new ServiceProxies(type -> get(type).type(), chain); }
+    /** Returns one shard's services, called through the given chain. */
+    public EngineServices proxies(ServiceInvoker chain) {
+        return new ServiceProxies(type -> get(type).type(), chain);
+    }
 
-/** Returns services that span all shards. Calls that concern one shard go to the router. */
-public EngineServices crossShardProxies(ServiceInvoker router) { return new ServiceProxies(type -> get(type).crossShard(), router); }
+    /** Returns services that span all shards. Calls that concern one shard go to the router. */
+    public EngineServices crossShardProxies(ServiceInvoker router) {
+        return new ServiceProxies(type -> get(type).crossShard(), router);
+    }
 
-@Override
-public Object invoke(ServiceCall call) { return call.invokeOn(get(call.service()).implementation()); }
+    @Override
+    public Object invoke(ServiceCall call) {
+        return call.invokeOn(get(call.service()).implementation());
+    }
 
-private Registration get(Class<?> type) {
-Registration registration = services.get(type);
-require(registration != null, type, "is not provided by any installed module");
-return registration;
-}
+    private Registration get(Class<?> type) {
+        Registration registration = services.get(type);
+        require(registration != null, type, "is not provided by any installed module");
+        return registration;
+    }
 
-private static void require(boolean condition, Object subject, String problem) {
-if (!condition) { throw new IllegalArgumentException(subject + " " + problem); }
-}
+    private static void require(boolean condition, Object subject, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException(subject + " " + problem);
+        }
+    }
 }

@@ -1,11 +1,11 @@
 package org.chancery.engine.conformance;
 
-import java.util.ServiceLoader;
-import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.chancery.engine.conformance.ProcessNode.Kind;
 
 /**
@@ -33,9 +33,11 @@ final class CaseReplayer {
             "message-delivered",
             "message-returned");
 
-/** The same, as declared by the modules that this witness has installed. */
-static final Set<String> MODULE_TRANSITIONS = ServiceLoader.load(ConformanceExtension.class, CaseReplayer.class.getClassLoader()).stream().flatMap(module -> module.get().nonFlowTransitions().stream()).collect(Collectors.toUnmodifiableSet());
-
+    /** The same, as declared by the modules that this witness has installed. */
+    static final Set<String> MODULE_TRANSITIONS =
+            ServiceLoader.load(ConformanceExtension.class, CaseReplayer.class.getClassLoader()).stream()
+                    .flatMap(module -> module.get().nonFlowTransitions().stream())
+                    .collect(Collectors.toUnmodifiableSet());
 
     private final VerifiedModelCache models;
     private final FeelEvaluator feel;

@@ -67,7 +67,7 @@ final class CheckerRulesDigest {
         }
         if (!parts.isEmpty()) {
             libraries().forEach(name -> parts.put(name, ""));
-CaseReplayer.MODULE_TRANSITIONS.forEach(type -> parts.put("transition " + type, ""));
+            CaseReplayer.MODULE_TRANSITIONS.forEach(type -> parts.put("transition " + type, ""));
         }
         return parts;
     }

@@ -1,9 +1,9 @@
 package org.chancery.engine.documents;
 
-import org.chancery.engine.EngineModule;
-import org.chancery.engine.EngineModules;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.model.DeploymentResourceCache;

@@ -1,6 +1,7 @@
 package org.chancery.engine.documents;
 
 import static org.chancery.engine.json.JsonCodec.JSON;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.sql.Connection;

@@ -1,6 +1,5 @@
 package org.chancery.engine.documents;
 
-import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.text.Normalizer;
 import java.util.Comparator;
@@ -8,12 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository.DecryptedRow;
 
 /** Finds personal values from forms (names, numbers, addresses) in free text. */
 final class PersonalValueMatcher {
-
 
     private PersonalValueMatcher() {}
 
@@ -25,10 +24,7 @@ final class PersonalValueMatcher {
     }
 
     private static Stream<String> members(String entry) {
-        return JsonCodec.parse(entry)
-                    .valueStream()
-                    .filter(JsonNode::isTextual)
-                    .map(JsonNode::asText);
+        return JsonCodec.parse(entry).valueStream().filter(JsonNode::isTextual).map(JsonNode::asText);
     }
 
     /** Returns whether the text contains a complete value, ignoring case, width, spaces and punctuation. */

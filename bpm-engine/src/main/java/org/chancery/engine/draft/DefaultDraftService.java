@@ -283,9 +283,9 @@ public record DefaultDraftService(
 
     private void execute(Actor actor, Consumer<Connection> change) {
         transactions.runAs(actor, connection -> {
-                    change.accept(connection);
-                    return true;
-                });
+            change.accept(connection);
+            return true;
+        });
     }
 
     private BusinessTransition transition(String type, String draft) {

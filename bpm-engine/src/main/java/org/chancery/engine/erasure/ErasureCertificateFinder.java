@@ -1,17 +1,16 @@
 package org.chancery.engine.erasure;
 
-import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.Connection;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService.Erasure;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
 
 /** Finds the latest record of an erasure's execution. */
 public final class ErasureCertificateFinder {
-
 
     private final Ledger ledger;
 
@@ -33,13 +32,12 @@ public final class ErasureCertificateFinder {
     }
 
     private boolean recordsErasure(long leaf, String erasure) {
-        for (JsonNode transition :
-                    JsonCodec.parseRecord(ledger.leaf(leaf)).path("transitions")) {
-                if (transition.path("type").asText().equals(ErasureEventRecorder.ERASED)
-                        && transition.path("erasure").asText().equals(erasure)) {
-                    return true;
-                }
+        for (JsonNode transition : JsonCodec.parseRecord(ledger.leaf(leaf)).path("transitions")) {
+            if (transition.path("type").asText().equals(ErasureEventRecorder.ERASED)
+                    && transition.path("erasure").asText().equals(erasure)) {
+                return true;
             }
-            return false;
+        }
+        return false;
     }
 }

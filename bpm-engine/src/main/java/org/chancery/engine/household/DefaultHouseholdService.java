@@ -214,16 +214,18 @@ public final class DefaultHouseholdService implements HouseholdService {
                 .map(committed -> ledger.leaf(committed.index()))
                 .orElseThrow(() -> new NotFound("certificate", erasureId));
         byte[] noCaseSalt = {}; // a record without a case stores its own salt seed
-        return ReceiptContents.withValues(ledger.receipt(leaf.index()), CommittedValueResolver.resolveAll(
+        return ReceiptContents.withValues(
+                ledger.receipt(leaf.index()),
+                CommittedValueResolver.resolveAll(
                         leaf, privatePartReader.apply(leaf).orElseThrow(), noCaseSalt));
     }
 
     /** Synchronised, because a device's first tenancy has no row to lock. */
     private synchronized void runAs(Actor actor, Consumer<Connection> change) {
         transactions.runAs(actor, connection -> {
-                    change.accept(connection);
-                    return true;
-                });
+            change.accept(connection);
+            return true;
+        });
     }
 
     private static void requireTwin(Actor actor) {

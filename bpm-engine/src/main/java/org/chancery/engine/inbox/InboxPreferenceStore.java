@@ -211,10 +211,10 @@ final class InboxPreferenceStore {
 
     private void record(Actor actor, BusinessTransition transition, Consumer<Connection> change) {
         transactions.runAs(actor, connection -> {
-                    change.accept(connection);
-                    CaseEventRecorder.annotate(connection, transition);
-                    return transition;
-                });
+            change.accept(connection);
+            CaseEventRecorder.annotate(connection, transition);
+            return transition;
+        });
     }
 
     private static InvalidInput invalid(String code, Map<String, Object> details) {

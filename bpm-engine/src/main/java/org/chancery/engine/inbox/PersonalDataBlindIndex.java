@@ -1,6 +1,7 @@
 package org.chancery.engine.inbox;
 
 import static org.chancery.engine.json.JsonCodec.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.ByteBuffer;

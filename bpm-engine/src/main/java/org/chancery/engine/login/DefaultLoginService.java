@@ -89,28 +89,28 @@ public final class DefaultLoginService implements LoginService {
         LoginCipher cipher = LoginCipher.withKeysFor(keys, Stream.of(actor.personId()));
         Passkey passkey = new Passkey(id, actor.personId(), name, credential, clock.instant(), Optional.empty());
         transactions.runAs(actor, connection -> {
-                    PasskeyRepository passkeys = new PasskeyRepository(connection, cipher);
-                    if (passkeys.exists(id)) {
-                        throw new EngineException.AlreadyDone("passkey.known", Map.of());
-                    }
-                    if (passkeys.findByPerson(actor.personId()).size() >= MAX_PASSKEYS) {
-                        throw new EngineException.NotPermitted("passkey.too-many", Map.of("most", MAX_PASSKEYS));
-                    }
-                    passkeys.add(passkey);
-                    recordTransition(connection, transition("passkey-added"));
-                    return true;
-                });
+            PasskeyRepository passkeys = new PasskeyRepository(connection, cipher);
+            if (passkeys.exists(id)) {
+                throw new EngineException.AlreadyDone("passkey.known", Map.of());
+            }
+            if (passkeys.findByPerson(actor.personId()).size() >= MAX_PASSKEYS) {
+                throw new EngineException.NotPermitted("passkey.too-many", Map.of("most", MAX_PASSKEYS));
+            }
+            passkeys.add(passkey);
+            recordTransition(connection, transition("passkey-added"));
+            return true;
+        });
     }
 
     @Override
     public void removePasskey(Actor actor, String id) {
         transactions.runAs(actor, connection -> {
-                    if (!new PasskeyRepository(connection, new LoginCipher(keys)).remove(actor.personId(), id)) {
-                        throw new EngineException.NotFound("passkey", id);
-                    }
-                    recordTransition(connection, transition("passkey-removed"));
-                    return true;
-                });
+            if (!new PasskeyRepository(connection, new LoginCipher(keys)).remove(actor.personId(), id)) {
+                throw new EngineException.NotFound("passkey", id);
+            }
+            recordTransition(connection, transition("passkey-removed"));
+            return true;
+        });
     }
 
     @Override

@@ -1,12 +1,12 @@
 package org.chancery.engine.membership;
 
-import org.chancery.engine.Command;
 import java.util.List;
 import org.chancery.engine.Actor;
-import org.chancery.ledger.SignedApproval;
-import org.chancery.ledger.MembershipChange;
 import org.chancery.engine.ClusterNodeService.ChangeRequest;
 import org.chancery.engine.ClusterNodeService.Version;
+import org.chancery.engine.Command;
+import org.chancery.ledger.MembershipChange;
+import org.chancery.ledger.SignedApproval;
 
 /** The steps of a membership change: a user's node signs their approval, and the leader stores and decides it. */
 public interface MembershipApprovalService {

@@ -1,6 +1,5 @@
 package org.chancery.engine.membership;
 
-import org.chancery.engine.json.JsonCodec;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.chancery.engine.ClusterNodeService.Step;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.register.RegisterRepository;
 import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.SignedApproval;
@@ -54,22 +54,19 @@ final class MembershipChangeRepository {
     }
 
     Optional<Proposal> find(String number) {
-        return registers
-                .find(PROPOSALS, number)
-                .map(JsonCodec::readStrings)
-                .map(value -> {
-                    List<String> changes = new ArrayList<>();
-                    for (Optional<String> next = findChangeLine(number, 0);
-                            next.isPresent();
-                            next = findChangeLine(number, changes.size())) {
-                        changes.add(next.get());
-                    }
-                    return new Proposal(
-                            number,
-                            new MembershipChange(Long.parseLong(value.get("list")), changes),
-                            toStep(value),
-                            new SignedApproval(value.get("by"), value.get("node"), value.get("signature")));
-                });
+        return registers.find(PROPOSALS, number).map(JsonCodec::readStrings).map(value -> {
+            List<String> changes = new ArrayList<>();
+            for (Optional<String> next = findChangeLine(number, 0);
+                    next.isPresent();
+                    next = findChangeLine(number, changes.size())) {
+                changes.add(next.get());
+            }
+            return new Proposal(
+                    number,
+                    new MembershipChange(Long.parseLong(value.get("list")), changes),
+                    toStep(value),
+                    new SignedApproval(value.get("by"), value.get("node"), value.get("signature")));
+        });
     }
 
     private Optional<String> findChangeLine(String number, int line) {

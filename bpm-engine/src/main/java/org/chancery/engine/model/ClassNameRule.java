@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 

@@ -1,7 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.EngineModule;
-import org.chancery.engine.EngineModules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -9,6 +7,8 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -33,8 +33,10 @@ public final class DefaultModelCheckService implements ModelCheckService {
         this.checker = checker;
         this.authorizer = authorizer;
         // Without a calendar there are no legal clocks, so the public service rules do not apply.
-        this.releaseRules =
-                config.businessCalendar().isPresent() ? List.of(new PublicServiceRule(config.services(), EngineModules.collect(EngineModule::followUpProcesses))) : List.of();
+        this.releaseRules = config.businessCalendar().isPresent()
+                ? List.of(new PublicServiceRule(
+                        config.services(), EngineModules.collect(EngineModule::followUpProcesses)))
+                : List.of();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.chancery.engine.model.lint.BpmnLinter;
 import org.chancery.engine.persistence.Jdbc;
 import org.operaton.bpm.engine.ProcessEngine;

@@ -1,12 +1,12 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
-import org.chancery.engine.EngineModule;
-import org.chancery.engine.EngineModules;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /**
@@ -26,7 +26,9 @@ final class ExOfficioRule implements ModelRule {
     }
 
     private static boolean hasApplicant(Element element) {
-        return BpmnDom.is(element, "process") && EngineModules.collect(EngineModule::followUpProcesses).contains(element.getAttribute("id"))
+        return BpmnDom.is(element, "process")
+                        && EngineModules.collect(EngineModule::followUpProcesses)
+                                .contains(element.getAttribute("id"))
                 || BpmnDom.is(element, "startEvent")
                         && FormReference.of(element).isPresent()
                 || BpmnDom.extension(element, "assignee")

@@ -1,7 +1,7 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import java.util.Optional;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /** Reads the key of the form that an element references. */

@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.DecisionModel;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.form.FormField;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.chancery.engine.model.lint.ConditionCoverage;
 import org.chancery.engine.model.lint.ConditionCoverage.StringComparison;
 import org.w3c.dom.Element;

@@ -1,10 +1,10 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.model.dom.BpmnDom;
 
 /**
  * Requires inbox columns to be non-personal, shared fields, because every department with a task in the case sees them.

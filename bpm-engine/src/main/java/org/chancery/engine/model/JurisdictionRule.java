@@ -1,10 +1,10 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.form.FormField;
+import org.chancery.engine.model.dom.BpmnDom;
 
 /** Requires the jurisdiction field to be a public field of the start form, because a case's shard is public. */
 final class JurisdictionRule implements ModelRule {

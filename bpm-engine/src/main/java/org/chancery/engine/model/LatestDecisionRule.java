@@ -1,9 +1,9 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.model.dom.BpmnDom;
 
 /**
  * Warns about decisions bound to the latest version (Camunda Modeler's default), which changes the rules for running

@@ -1,9 +1,9 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.model.dom.BpmnDom;
 
 /** Requires every element that sends to another case to specify the message and the recipient. */
 final class MessageRule implements ModelRule {

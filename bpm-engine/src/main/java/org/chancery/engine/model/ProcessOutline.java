@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,6 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.gate.PublicFacts;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 

@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.PublicFacts;
+import org.chancery.engine.model.dom.BpmnDom;
 
 /** Forbids declaring personal fields or reserved variables, such as the applicant, as public facts. */
 final class PublicFactRule implements ModelRule {

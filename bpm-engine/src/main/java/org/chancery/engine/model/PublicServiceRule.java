@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler.Effects;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /**
@@ -24,11 +24,11 @@ final class PublicServiceRule implements ModelRule {
     private static final Set<Status> IN_PROGRESS = Set.of(Status.OPEN, Status.SUPPLEMENT_ASKED);
 
     private final Map<String, Effects> handlerEffects = new HashMap<>();
-private final List<String> followUps;
+    private final List<String> followUps;
 
     /** @param followUps the keys of the processes that modules may start once a case has ended */
-PublicServiceRule(List<ServiceBundle> bundles, List<String> followUps) {
-this.followUps = followUps;
+    PublicServiceRule(List<ServiceBundle> bundles, List<String> followUps) {
+        this.followUps = followUps;
         bundles.forEach(
                 service -> service.handlers().forEach((name, handler) -> handlerEffects.put(name, handler.effects())));
     }
@@ -53,7 +53,10 @@ this.followUps = followUps;
                         .map(TemplateHandler::effects)
                         .stream(),
                 calledHandlers(element).flatMap(name -> Stream.ofNullable(handlerEffects.get(name))));
-        List<String> missingFollowUps = followUps.stream().filter(key -> !processes.containsKey(key) && !files.isDeployed().test(key)).toList();
+        List<String> missingFollowUps = followUps.stream()
+                .filter(key ->
+                        !processes.containsKey(key) && !files.isDeployed().test(key))
+                .toList();
         ReachabilityGraph.Budget budget = new ReachabilityGraph.Budget();
         Function<Element, Stream<Violation>> violations = process -> {
             try {
@@ -74,8 +77,10 @@ this.followUps = followUps;
 
     private record Violation(Element element, String code, Map<String, Object> details) {
 
-Violation(Element element, String code) { this(element, code, Map.of()); }
-}
+        Violation(Element element, String code) {
+            this(element, code, Map.of());
+        }
+    }
 
     private record ServiceCheck(Element process, ReachabilityGraph graph, Function<Element, Stream<Effects>> effects) {
 
@@ -102,13 +107,13 @@ Violation(Element element, String code) { this(element, code, Map.of()); }
                     .map(end -> new Violation(end, "service.no-status"));
         }
 
-        
         private Stream<Violation> checkEnd(Set<Element> all, List<String> missingFollowUps) {
             if (all.stream()
                     .noneMatch(element -> BpmnDom.is(element, "endEvent") && element.getParentNode() == process)) {
                 return Stream.of(new Violation(process, "service.never-ends"));
             }
-            return missingFollowUps.stream().map(key -> new Violation(process, "service.no-follow-up", Map.of("process", key)));
+            return missingFollowUps.stream()
+                    .map(key -> new Violation(process, "service.no-follow-up", Map.of("process", key)));
         }
 
         /** A department's task must lie between an automatic trigger and the rejection, or be reachable afterwards. */

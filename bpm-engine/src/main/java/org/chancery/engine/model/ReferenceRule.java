@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
@@ -9,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.chancery.engine.model.lint.BpmnLinter;
 import org.w3c.dom.Element;
 

@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.chancery.engine.model.lint.BpmnLinter;
 import org.w3c.dom.Element;
 

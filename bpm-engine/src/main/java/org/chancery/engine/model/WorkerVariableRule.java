@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
@@ -9,6 +8,7 @@ import org.chancery.engine.CityCaseService;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.PublicFacts;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /**

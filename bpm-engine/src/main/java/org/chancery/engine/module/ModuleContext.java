@@ -1,23 +1,24 @@
 package org.chancery.engine.module;
 
-import org.chancery.ledger.SubjectKeyStore;
-import org.chancery.ledger.Leaf;
-import org.chancery.engine.cases.DefaultCaseService;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.release.ScheduledDeployer;
-import org.operaton.bpm.engine.ProcessEngine;
-import java.util.function.Function;
-import java.util.List;
 import java.time.Clock;
-import org.chancery.engine.task.DefaultUserTaskService;
-import org.chancery.engine.shard.ShardContext;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.command.ServiceRegistry;
-import org.chancery.ledger.Ledger;
-import org.chancery.engine.model.ModelRuleChecker;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.cases.DefaultCaseService;
+import org.chancery.engine.command.ServiceRegistry;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.model.ModelRuleChecker;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.release.ScheduledDeployer;
+import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.task.DefaultUserTaskService;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.SubjectKeyStore;
+import org.operaton.bpm.engine.ProcessEngine;
+
 /**
  * The components of one shard from which services are built. Calls to them run locally, in the caller's transaction,
  * and bypass the interceptor chain.
@@ -29,7 +30,23 @@ import java.util.Optional;
  * @param keys the keys that encrypt each person's data
  * @param decryptor decrypts a leaf's private part
  */
-public record ModuleContext(ServiceRegistry services, List<Runnable> leaderTasks, TransactionRunner transactions, EngineConfig config, ShardContext shard, Ledger ledger, SubjectKeyStore keys, Function<Leaf, Optional<PrivatePart>> decryptor, ProcessEngine engine, DefaultModelService models, ModelRuleChecker modelChecker, ScheduledDeployer deployer, DefaultCaseService cases, DefaultUserTaskService tasks) {
+public record ModuleContext(
+        ServiceRegistry services,
+        List<Runnable> leaderTasks,
+        TransactionRunner transactions,
+        EngineConfig config,
+        ShardContext shard,
+        Ledger ledger,
+        SubjectKeyStore keys,
+        Function<Leaf, Optional<PrivatePart>> decryptor,
+        ProcessEngine engine,
+        DefaultModelService models,
+        ModelRuleChecker modelChecker,
+        ScheduledDeployer deployer,
+        DefaultCaseService cases,
+        DefaultUserTaskService tasks) {
 
-public Clock clock() { return config.clock(); }
+    public Clock clock() {
+        return config.clock();
+    }
 }

@@ -1,9 +1,10 @@
 package org.chancery.engine.module;
 
 import org.chancery.engine.EngineModule;
+
 /** A module that provides services or background tasks. */
 public interface ServiceExtension extends EngineModule {
 
-/** Called once for each shard that starts on this node, and for each sandbox engine. Must not write. */
-void register(ModuleContext context);
+    /** Called once for each shard that starts on this node, and for each sandbox engine. Must not write. */
+    void register(ModuleContext context);
 }

@@ -1,6 +1,5 @@
 package org.chancery.engine.node;
 
-import org.chancery.engine.cases.PublicReasonValidator;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +8,7 @@ import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RowRestoration;
+import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.cluster.RestorationService;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.CaseEventRecorder;
@@ -36,8 +36,9 @@ final class DefaultRestorationService implements RestorationService {
         if (!administrator.hasRole(Actor.Role.ADMINISTRATOR)) {
             throw new EngineException.NotPermitted("integrity.administrators-only", Map.of());
         }
-        transactions.runAs(administrator, connection ->
-                        insertIfAbsent(connection, restoration, "role", Actor.Role.ADMINISTRATOR.name()));
+        transactions.runAs(
+                administrator,
+                connection -> insertIfAbsent(connection, restoration, "role", Actor.Role.ADMINISTRATOR.name()));
     }
 
     @Override

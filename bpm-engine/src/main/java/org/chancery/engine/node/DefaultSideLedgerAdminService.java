@@ -46,13 +46,13 @@ final class DefaultSideLedgerAdminService implements SideLedgerAdminService, Run
         BusinessTransition added =
                 transition(SideLedgerService.ADDED, describe(name)).with("role", role.name());
         transactions.runAs(actor, connection -> {
-                    boolean inserted = new RegisterRepository(connection)
-                            .putIfAbsent(DefaultShardCoordinator.LEDGERS, name, "added");
-                    if (inserted) {
-                        CaseEventRecorder.annotate(connection, added);
-                    }
-                    return inserted;
-                });
+            boolean inserted =
+                    new RegisterRepository(connection).putIfAbsent(DefaultShardCoordinator.LEDGERS, name, "added");
+            if (inserted) {
+                CaseEventRecorder.annotate(connection, added);
+            }
+            return inserted;
+        });
     }
 
     private Map<String, Object> describe(String name) {

@@ -1,47 +1,5 @@
 package org.chancery.engine.node;
 
-import org.chancery.engine.membership.MembershipApprovalService;
-import org.chancery.ledger.ClusterMembership;
-import org.chancery.engine.routing.CrossShardErasureService;
-import org.chancery.engine.routing.CrossShardDocumentService;
-import org.chancery.engine.SlaService;
-import org.chancery.engine.ClusterNodeService;
-import org.chancery.engine.admin.NonPersonalTextValidator;
-import org.chancery.engine.DocumentService;
-import org.chancery.engine.routing.CrossShardSlaService;
-import org.chancery.engine.inbox.DefaultInboxService;
-import org.chancery.engine.sla.DefaultSlaService;
-import org.chancery.engine.delegation.DefaultOrganisationService;
-import org.chancery.engine.admin.MigrationDeviationRecorder;
-import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.sla.SlaEscalationTask;
-import org.chancery.engine.command.ServiceInvoker;
-import org.chancery.engine.command.ServiceRegistry;
-import org.chancery.engine.cluster.RestorationService;
-import org.chancery.engine.module.ServiceExtension;
-import org.chancery.engine.routing.CrossShardProcessAdminService;
-import org.chancery.engine.routing.CrossShardCaseCertificationService;
-import org.chancery.engine.documents.DefaultDocumentService;
-import org.chancery.engine.InboxService;
-import org.chancery.engine.LoginService;
-import org.chancery.engine.shard.ShardCoordinator;
-import org.chancery.engine.ProcessAdminService;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.admin.DefaultProcessAdminService;
-import org.chancery.engine.routing.CrossShardInboxService;
-import org.chancery.engine.routing.CrossShardCaseService;
-import org.chancery.engine.login.DefaultLoginService;
-import org.chancery.engine.routing.CrossShardUserTaskService;
-import org.chancery.engine.routing.CrossShardLoginService;
-import org.chancery.engine.OrganisationService;
-import org.chancery.engine.EngineModules;
-import org.chancery.engine.cases.ServiceTaskDelegate;
-import org.chancery.engine.cases.PublicReasonValidator;
-import org.chancery.engine.cases.DefaultCaseService;
-import org.chancery.engine.cases.DefaultCaseCertificationService;
-import org.chancery.engine.cases.CaseStarter;
-import org.chancery.engine.cases.CaseParseListener;
-import org.chancery.engine.cases.CaseLifecycleListener;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,17 +11,40 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseService;
+import org.chancery.engine.ClusterNodeService;
+import org.chancery.engine.DocumentService;
 import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineModules;
+import org.chancery.engine.EngineServices;
 import org.chancery.engine.ErasureService;
+import org.chancery.engine.InboxService;
+import org.chancery.engine.LoginService;
 import org.chancery.engine.ModelService;
+import org.chancery.engine.OrganisationService;
+import org.chancery.engine.ProcessAdminService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.SideLedgerAdminService;
+import org.chancery.engine.SlaService;
 import org.chancery.engine.StateHash;
 import org.chancery.engine.UserTaskService;
+import org.chancery.engine.admin.DefaultProcessAdminService;
+import org.chancery.engine.admin.MigrationDeviationRecorder;
+import org.chancery.engine.admin.NonPersonalTextValidator;
 import org.chancery.engine.authorization.CaseAccessPolicy;
-import org.chancery.engine.EngineServices;
+import org.chancery.engine.cases.CaseLifecycleListener;
+import org.chancery.engine.cases.CaseParseListener;
+import org.chancery.engine.cases.CaseStarter;
+import org.chancery.engine.cases.DefaultCaseCertificationService;
+import org.chancery.engine.cases.DefaultCaseService;
+import org.chancery.engine.cases.PublicReasonValidator;
+import org.chancery.engine.cases.ServiceTaskDelegate;
+import org.chancery.engine.cluster.RestorationService;
+import org.chancery.engine.command.ServiceInvoker;
+import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.conformance.CaseConformance;
+import org.chancery.engine.delegation.DefaultOrganisationService;
+import org.chancery.engine.documents.DefaultDocumentService;
 import org.chancery.engine.documents.TaskDraftCleanupListener;
 import org.chancery.engine.erasure.CaseErasureExecutor;
 import org.chancery.engine.erasure.DefaultErasureService;
@@ -71,13 +52,17 @@ import org.chancery.engine.erasure.ErasureCertificateFinder;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.inbox.CaseSearchIndexer;
+import org.chancery.engine.inbox.DefaultInboxService;
+import org.chancery.engine.login.DefaultLoginService;
 import org.chancery.engine.membership.DefaultMembershipApprovalService;
+import org.chancery.engine.membership.MembershipApprovalService;
 import org.chancery.engine.membership.SchemaUpgrader;
 import org.chancery.engine.membership.StandaloneClusterNodeService;
 import org.chancery.engine.message.CrossShardMessageRelay;
 import org.chancery.engine.message.SendMessageDelegate;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.DeploymentGuard;
+import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.FeelOnlyScriptEngineResolver;
 import org.chancery.engine.model.MessageDeclarations;
 import org.chancery.engine.model.ModelRuleChecker;
@@ -85,18 +70,33 @@ import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.model.RestrictedExpressionEvaluator;
 import org.chancery.engine.model.RestrictedVariableSerializer;
 import org.chancery.engine.model.TemplateHandler;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.module.ServiceExtension;
 import org.chancery.engine.persistence.ExceptionTranslator;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.release.ReleaseMigrationTask;
 import org.chancery.engine.release.ReleaseOnlyDeploymentGuard;
 import org.chancery.engine.release.ScheduledDeployer;
+import org.chancery.engine.routing.CrossShardCaseCertificationService;
+import org.chancery.engine.routing.CrossShardCaseService;
+import org.chancery.engine.routing.CrossShardDocumentService;
+import org.chancery.engine.routing.CrossShardErasureService;
+import org.chancery.engine.routing.CrossShardInboxService;
+import org.chancery.engine.routing.CrossShardLoginService;
+import org.chancery.engine.routing.CrossShardProcessAdminService;
+import org.chancery.engine.routing.CrossShardSlaService;
+import org.chancery.engine.routing.CrossShardUserTaskService;
 import org.chancery.engine.shard.DefaultShardCoordinator;
 import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.shard.ShardCoordinator;
 import org.chancery.engine.sla.CalendarRecorder;
+import org.chancery.engine.sla.DefaultSlaService;
+import org.chancery.engine.sla.SlaEscalationTask;
 import org.chancery.engine.task.AuthorizedExternalTaskSelector;
 import org.chancery.engine.task.DefaultUserTaskService;
 import org.chancery.engine.task.TaskAuthorizationSession;
 import org.chancery.engine.task.TaskGuardParseListener;
+import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
@@ -122,15 +122,23 @@ public final class EngineBootstrap {
     private final CaseSearchIndexer searchIndexer;
 
     /**
- * The services and background components of one engine.
- *
- * @param local the part of the interceptor chain that executes calls on this node
- */
-public record Components(ServiceRegistry registry, ServiceInvoker local, LeaderTaskScheduler leaderTasks, CachePrefetcher prefetcher, Runnable deployServices, DefaultModelService models) {
+     * The services and background components of one engine.
+     *
+     * @param local the part of the interceptor chain that executes calls on this node
+     */
+    public record Components(
+            ServiceRegistry registry,
+            ServiceInvoker local,
+            LeaderTaskScheduler leaderTasks,
+            CachePrefetcher prefetcher,
+            Runnable deployServices,
+            DefaultModelService models) {
 
-/** Returns the services without forwarding to a leader. */
-public EngineServices services() { return registry.proxies(local); }
-}
+        /** Returns the services without forwarding to a leader. */
+        public EngineServices services() {
+            return registry.proxies(local);
+        }
+    }
 
     /** Creates the bootstrap for an engine without other shards. */
     public EngineBootstrap(EngineConfig config, SubjectKeyStore keys) {
@@ -245,8 +253,10 @@ public EngineServices services() { return registry.proxies(local); }
         ScheduledDeployer deployer = new ScheduledDeployer(config, shard, ledger, engine, transactions, models);
         FormInputValidator input = new FormInputValidator(config.checks());
         CaseAccessPolicy rights = new CaseAccessPolicy(engine.getTaskService(), models.files());
-        CaseStarter starter = new CaseStarter(transactions, models, deployer, engine.getRuntimeService(), keys, input, shard, config.clock());
-DefaultCaseService cases = new DefaultCaseService(transactions, starter, rights, engine, models, keys, ledger, decryptor);
+        CaseStarter starter = new CaseStarter(
+                transactions, models, deployer, engine.getRuntimeService(), keys, input, shard, config.clock());
+        DefaultCaseService cases =
+                new DefaultCaseService(transactions, starter, rights, engine, models, keys, ledger, decryptor);
         DefaultUserTaskService tasks = new DefaultUserTaskService(transactions, engine, models, keys, input);
         CaseErasureExecutor erasureExecutor = new CaseErasureExecutor(transactions, keys, config.clock());
         DefaultSideLedgerAdminService ledgers =
@@ -270,26 +280,48 @@ DefaultCaseService cases = new DefaultCaseService(transactions, starter, rights,
                 transactions, rights, ledger, decryptor, conformanceLookup, new PublicReasonValidator(keys));
         ErasureService erasures = new DefaultErasureService(
                 transactions, models, keys, config.clock(), erasureExecutor, new ErasureCertificateFinder(ledger));
-        
-ServiceRegistry services = new ServiceRegistry();
-services.register(ModelService.class, models);
-services.register(CaseService.class, cases, CrossShardCaseService.class);
-services.register(UserTaskService.class, tasks, CrossShardUserTaskService.class);
-services.register(CaseCertificationService.class, certifications, CrossShardCaseCertificationService.class);
-services.register(ErasureService.class, erasures, CrossShardErasureService.class);
-services.register(RestorationService.class, new DefaultRestorationService(transactions));
-services.register(SideLedgerAdminService.class, ledgers);
-services.register(ShardCoordinator.class, new DefaultShardCoordinator(transactions, ledger.sideLedgers(), shard, config.clock()));
-if (ledger.messaging().isPresent()) {
-ClusterMembership membership = ledger.messaging().get().membership();
-services.register(MembershipApprovalService.class, new DefaultMembershipApprovalService(transactions, config.clock(), membership, upgrades));
-} else { services.register(ClusterNodeService.class, new StandaloneClusterNodeService(upgrades)); }
-ModuleContext context = new ModuleContext(services, leaderTasks, transactions, config, shard, ledger, keys, decryptor, engine, models, modelCheck(), deployer, cases, tasks);
-registerCasework(context, rights, prefetcher);
-registerProcessAdmin(context, certifications);
-EngineModules.implementing(ServiceExtension.class).forEach(module -> module.register(context));
 
-return new Components(services, new ExceptionTranslator(deployer.deniedAttempts().interceptor(services)),
+        ServiceRegistry services = new ServiceRegistry();
+        services.register(ModelService.class, models);
+        services.register(CaseService.class, cases, CrossShardCaseService.class);
+        services.register(UserTaskService.class, tasks, CrossShardUserTaskService.class);
+        services.register(CaseCertificationService.class, certifications, CrossShardCaseCertificationService.class);
+        services.register(ErasureService.class, erasures, CrossShardErasureService.class);
+        services.register(RestorationService.class, new DefaultRestorationService(transactions));
+        services.register(SideLedgerAdminService.class, ledgers);
+        services.register(
+                ShardCoordinator.class,
+                new DefaultShardCoordinator(transactions, ledger.sideLedgers(), shard, config.clock()));
+        if (ledger.messaging().isPresent()) {
+            ClusterMembership membership = ledger.messaging().get().membership();
+            services.register(
+                    MembershipApprovalService.class,
+                    new DefaultMembershipApprovalService(transactions, config.clock(), membership, upgrades));
+        } else {
+            services.register(ClusterNodeService.class, new StandaloneClusterNodeService(upgrades));
+        }
+        ModuleContext context = new ModuleContext(
+                services,
+                leaderTasks,
+                transactions,
+                config,
+                shard,
+                ledger,
+                keys,
+                decryptor,
+                engine,
+                models,
+                modelCheck(),
+                deployer,
+                cases,
+                tasks);
+        registerCasework(context, rights, prefetcher);
+        registerProcessAdmin(context, certifications);
+        EngineModules.implementing(ServiceExtension.class).forEach(module -> module.register(context));
+
+        return new Components(
+                services,
+                new ExceptionTranslator(deployer.deniedAttempts().interceptor(services)),
                 new LeaderTaskScheduler(leaderTasks, config.timers().leaderTasks()),
                 prefetcher,
                 // new models may call handlers that nodes on the previous release do not have
@@ -297,35 +329,38 @@ return new Components(services, new ExceptionTranslator(deployer.deniedAttempts(
                 models);
     }
 
-private void registerCasework(ModuleContext c, CaseAccessPolicy rights, CachePrefetcher prefetcher) {
-TransactionRunner transactions = c.transactions();
-DeploymentResourceCache files = c.models().files();
-var organisation = new DefaultOrganisationService(transactions, shard, c.tasks(), c.models(), c.clock());
-var inboxes = new DefaultInboxService(c.engine(), transactions, c.ledger(), keys, files, c.tasks(), organisation, rights, c.clock());
-var documents = new DefaultDocumentService(config, c.ledger(), c.decryptor(), keys, transactions, c.models(), rights, c.tasks());
-var sla = new DefaultSlaService(transactions, rights, files, config.businessCalendar(), inboxes::countAhead, c.clock());
-var logins = new DefaultLoginService(transactions, keys, c.clock());
-c.services().register(OrganisationService.class, organisation);
-c.services().register(InboxService.class, inboxes, CrossShardInboxService.class);
-c.services().register(DocumentService.class, documents, CrossShardDocumentService.class);
-c.services().register(SlaService.class, sla, CrossShardSlaService.class);
-c.services().register(LoginService.class, logins, CrossShardLoginService.class);
-c.leaderTasks().add(new SlaEscalationTask(transactions, c.clock()));
-prefetcher.add(inboxes::warmUp);
-}
+    private void registerCasework(ModuleContext c, CaseAccessPolicy rights, CachePrefetcher prefetcher) {
+        TransactionRunner transactions = c.transactions();
+        DeploymentResourceCache files = c.models().files();
+        var organisation = new DefaultOrganisationService(transactions, shard, c.tasks(), c.models(), c.clock());
+        var inboxes = new DefaultInboxService(
+                c.engine(), transactions, c.ledger(), keys, files, c.tasks(), organisation, rights, c.clock());
+        var documents = new DefaultDocumentService(
+                config, c.ledger(), c.decryptor(), keys, transactions, c.models(), rights, c.tasks());
+        var sla = new DefaultSlaService(
+                transactions, rights, files, config.businessCalendar(), inboxes::countAhead, c.clock());
+        var logins = new DefaultLoginService(transactions, keys, c.clock());
+        c.services().register(OrganisationService.class, organisation);
+        c.services().register(InboxService.class, inboxes, CrossShardInboxService.class);
+        c.services().register(DocumentService.class, documents, CrossShardDocumentService.class);
+        c.services().register(SlaService.class, sla, CrossShardSlaService.class);
+        c.services().register(LoginService.class, logins, CrossShardLoginService.class);
+        c.leaderTasks().add(new SlaEscalationTask(transactions, c.clock()));
+        prefetcher.add(inboxes::warmUp);
+    }
 
-private void registerProcessAdmin(ModuleContext c, CaseCertificationService certifications) {
-PublicReasonValidator reasons = new PublicReasonValidator(keys);
-NonPersonalTextValidator texts = (connection, caseEntities, text) -> {
-caseEntities.forEach(caseEntity -> reasons.validate(connection, caseEntity, text));
-return PublicReasonValidator.validateFormat(text);
-};
-var deviations = new MigrationDeviationRecorder(certifications, c.cases());
-var admin = new DefaultProcessAdminService(config, shard, c.engine(), c.transactions(), c.models().files(), keys, texts, deviations);
-c.services().register(ProcessAdminService.class, admin, CrossShardProcessAdminService.class);
-c.leaderTasks().add(admin.backgroundTask());
-}
-
+    private void registerProcessAdmin(ModuleContext c, CaseCertificationService certifications) {
+        PublicReasonValidator reasons = new PublicReasonValidator(keys);
+        NonPersonalTextValidator texts = (connection, caseEntities, text) -> {
+            caseEntities.forEach(caseEntity -> reasons.validate(connection, caseEntity, text));
+            return PublicReasonValidator.validateFormat(text);
+        };
+        var deviations = new MigrationDeviationRecorder(certifications, c.cases());
+        var admin = new DefaultProcessAdminService(
+                config, shard, c.engine(), c.transactions(), c.models().files(), keys, texts, deviations);
+        c.services().register(ProcessAdminService.class, admin, CrossShardProcessAdminService.class);
+        c.leaderTasks().add(admin.backgroundTask());
+    }
 
     /** Deploys the bundled services on the main shard. Other shards adopt them and use the same calendars. */
     private void deployServices(ScheduledDeployer deployer, TransactionRunner transactions) {

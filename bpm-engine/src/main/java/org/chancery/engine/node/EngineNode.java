@@ -1,26 +1,5 @@
 package org.chancery.engine.node;
 
-import org.chancery.engine.ClusterNodeService;
-import org.chancery.engine.cluster.LeaderForwarder;
-import org.chancery.ledger.ClusterMessaging;
-import org.chancery.engine.shard.ShardCoordinator;
-import org.chancery.engine.command.ServiceRegistry;
-import org.chancery.engine.cluster.RestorationService;
-import org.chancery.engine.membership.DefaultClusterNodeService;
-import org.chancery.engine.membership.MembershipApprovalService;
-import org.chancery.engine.StateHash;
-import org.chancery.engine.OfflineRepairResult;
-import org.chancery.engine.OfflineAuditResult;
-import org.chancery.engine.NodeWorkload;
-import org.chancery.engine.IntegrityService;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineAvailability;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ConformanceReport;
-import org.chancery.engine.CommitTiming;
-import org.chancery.engine.AuditReport;
-import org.chancery.engine.Actor;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -32,10 +11,27 @@ import java.util.Optional;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.chancery.engine.cases.PublicReasonValidator;
+import org.chancery.engine.Actor;
+import org.chancery.engine.AuditReport;
+import org.chancery.engine.ClusterNodeService;
+import org.chancery.engine.CommitTiming;
+import org.chancery.engine.ConformanceReport;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineServices;
+import org.chancery.engine.IntegrityService;
+import org.chancery.engine.NodeWorkload;
+import org.chancery.engine.OfflineAuditResult;
+import org.chancery.engine.OfflineRepairResult;
+import org.chancery.engine.StateHash;
+import org.chancery.engine.cases.PublicReasonValidator;
+import org.chancery.engine.cluster.LeaderForwarder;
 import org.chancery.engine.cluster.PeerModelSource;
 import org.chancery.engine.cluster.ReadBarrier;
+import org.chancery.engine.cluster.RestorationService;
+import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.conformance.BpmnConformanceChecker;
 import org.chancery.engine.conformance.LocalCheckerRegistry;
 import org.chancery.engine.gate.CommitFailpoints;
@@ -46,6 +42,8 @@ import org.chancery.engine.gate.LedgerRecordFactory;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.gate.ProcessEngineConfigurer;
 import org.chancery.engine.gate.StartupRetry;
+import org.chancery.engine.membership.DefaultClusterNodeService;
+import org.chancery.engine.membership.MembershipApprovalService;
 import org.chancery.engine.model.ModelCacheWarmer;
 import org.chancery.engine.persistence.EngineSubjectKeyStore;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -61,7 +59,9 @@ import org.chancery.engine.recovery.SchemaInstaller;
 import org.chancery.engine.recovery.SnapshotBootstrap;
 import org.chancery.engine.recovery.WorkloadQuery;
 import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.shard.ShardCoordinator;
 import org.chancery.engine.shard.ShardReplica;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceCheckerFactory;
 import org.chancery.ledger.Leaf;
@@ -119,9 +119,7 @@ public final class EngineNode implements Engine {
             components =
                     bootstrap.open(settings, ledger, this::decryptPrivatePart, checkers::result, this::latestStateHash);
             cleanup = this::closeEngine;
-            services = ledger.messaging()
-                    .map(this::joinCluster)
-                    .orElseGet(components::services);
+            services = ledger.messaging().map(this::joinCluster).orElseGet(components::services);
             readBarrier = ledger.messaging()
                     .map(members -> new ReadBarrier(
                             members, gate::isOpen, () -> ledger.head().size(), recovery::awaitApplied));
@@ -188,7 +186,8 @@ public final class EngineNode implements Engine {
         return start(config, ledger, keys, failpoints, ShardContext.standalone(config.clock()));
     }
 
-    static EngineNode start(EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints, ShardContext shard) {
+    static EngineNode start(
+            EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints, ShardContext shard) {
         TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         return new EngineNode(config, ledger, keys, failpoints, shard);
     }
@@ -239,14 +238,16 @@ public final class EngineNode implements Engine {
         return settings;
     }
 
-/** Returns services that answer queries locally and forward commands to the leader. */
-private EngineServices joinCluster(ClusterMessaging members) {
-ServiceRegistry registry = components.registry();
-EngineServices forwarding = registry.proxies(new LeaderForwarder(registry, components.local(), ledger, members, gate::isOpen, new ReplayProgress(recovery)));
-registry.register(ClusterNodeService.class, new DefaultClusterNodeService(forwarding.service(MembershipApprovalService.class), members));
-return forwarding;
-}
-
+    /** Returns services that answer queries locally and forward commands to the leader. */
+    private EngineServices joinCluster(ClusterMessaging members) {
+        ServiceRegistry registry = components.registry();
+        EngineServices forwarding = registry.proxies(new LeaderForwarder(
+                registry, components.local(), ledger, members, gate::isOpen, new ReplayProgress(recovery)));
+        registry.register(
+                ClusterNodeService.class,
+                new DefaultClusterNodeService(forwarding.service(MembershipApprovalService.class), members));
+        return forwarding;
+    }
 
     private ShardReplica createReplica(TransactionRunner transactions) {
         return new ShardReplica(
@@ -276,11 +277,14 @@ return forwarding;
                         PrivatePart.decode(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), gate.schema()));
     }
 
-@Override
-public <T> T service(Class<T> type) { return services.service(type); }
+    @Override
+    public <T> T service(Class<T> type) {
+        return services.service(type);
+    }
 
-ServiceRegistry registry() { return components.registry(); }
-
+    ServiceRegistry registry() {
+        return components.registry();
+    }
 
     @Override
     public AuditReport audit(Actor actor) {

@@ -1,11 +1,11 @@
 package org.chancery.engine.node;
 
-import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.ReleaseService;
-import org.chancery.engine.Engine;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletContextListener;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ReleaseService;
+import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.rest.EngineRestComponents;
 import org.chancery.engine.rest.RestCommandHandler;
 import org.chancery.engine.rest.RestPath;
@@ -30,8 +30,8 @@ public record EngineRestEndpoint(Servlet servlet, Filter filter, ServletContextL
         RestShardRegistry shards = engine instanceof ShardedEngine sharded
                 ? adapt(sharded.shards())
                 : RestShardRegistry.single(adapt(engine));
-        EngineRestComponents parts = new EngineRestComponents(
-                shards, engine.cases(), engine.service(ReleaseService.class));
+        EngineRestComponents parts =
+                new EngineRestComponents(shards, engine.cases(), engine.service(ReleaseService.class));
         return new EngineRestEndpoint(parts.servlet(), parts.filter(), parts.listener());
     }
 

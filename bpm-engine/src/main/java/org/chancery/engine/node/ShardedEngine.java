@@ -1,23 +1,23 @@
 package org.chancery.engine.node;
 
-import org.chancery.engine.routing.ShardRouter;
-import org.chancery.engine.EngineServices;
-import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.NodeWorkload;
-import org.chancery.engine.IntegrityService;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineAvailability;
-import org.chancery.engine.Engine;
-import org.chancery.engine.CommitTiming;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.AuditReport;
-import org.chancery.engine.Actor;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.chancery.engine.Actor;
+import org.chancery.engine.AuditReport;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.CommitTiming;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineServices;
+import org.chancery.engine.IntegrityService;
+import org.chancery.engine.NodeWorkload;
+import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.routing.DefaultShardRegistry;
+import org.chancery.engine.routing.ShardRouter;
 import org.chancery.engine.shard.LocalShardReplicas;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardScopedSubjectKeyStore;
@@ -107,9 +107,10 @@ public final class ShardedEngine implements Engine {
         return shards.applicants().isErased(personId);
     }
 
-@Override
-public <T> T service(Class<T> type) { return services.service(type); }
-
+    @Override
+    public <T> T service(Class<T> type) {
+        return services.service(type);
+    }
 
     @Override
     public AuditReport audit(Actor actor) {

@@ -1,6 +1,5 @@
 package org.chancery.engine.notification;
 
-import org.chancery.engine.routing.CrossShardService;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,6 +10,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.routing.CrossShardService;
 
 /**
  * Merges the notifications of all shards. An address is stored in each shard with a case of the applicant, under their

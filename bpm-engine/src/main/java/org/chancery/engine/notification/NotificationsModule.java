@@ -1,51 +1,76 @@
 package org.chancery.engine.notification;
 
-import org.chancery.engine.persistence.CaseExtension;
+import java.time.InstantSource;
+import java.util.List;
+import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.NotificationChannel;
-import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.NotificationService;
-import java.util.List;
-import org.slf4j.LoggerFactory;
-import java.time.InstantSource;
-import org.slf4j.Logger;
-import org.chancery.engine.Actor;
 import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
+import org.chancery.engine.persistence.CaseExtension;
 import org.operaton.bpm.engine.impl.context.Context;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Notifies applicants of changes to their cases. */
 public final class NotificationsModule implements ServiceExtension, CaseExtension {
 
-private static final Logger LOG = LoggerFactory.getLogger(NotificationsModule.class);
+    private static final Logger LOG = LoggerFactory.getLogger(NotificationsModule.class);
 
-@Override
-public String id() { return "notifications"; }
+    @Override
+    public String id() {
+        return "notifications";
+    }
 
-@Override
-public void register(ModuleContext c) {
-List<NotificationChannel> channels = c.config().channels();
-c.services().register(NotificationService.class, new DefaultNotificationService(c.transactions(), c.keys(), channels, c.clock()), CrossShardNotificationService.class);
-c.leaderTasks().add(new MissedDeadlineNotifier(c.transactions(), c.clock()));
-for (NotificationChannel channel : channels) { c.leaderTasks().add(new OutboxDispatcher(channel, c.transactions(), c.models(), c.keys(), c.clock())); }
-}
+    @Override
+    public void register(ModuleContext c) {
+        List<NotificationChannel> channels = c.config().channels();
+        c.services()
+                .register(
+                        NotificationService.class,
+                        new DefaultNotificationService(c.transactions(), c.keys(), channels, c.clock()),
+                        CrossShardNotificationService.class);
+        c.leaderTasks().add(new MissedDeadlineNotifier(c.transactions(), c.clock()));
+        for (NotificationChannel channel : channels) {
+            c.leaderTasks().add(new OutboxDispatcher(channel, c.transactions(), c.models(), c.keys(), c.clock()));
+        }
+    }
 
-@Override
-public void onCaseStarted(String caseNumber, InstantSource clock) { Context.getCommandContext().registerCommandContextListener(new CaseNotificationListener(caseNumber, true, clock)); }
+    @Override
+    public void onCaseStarted(String caseNumber, InstantSource clock) {
+        Context.getCommandContext()
+                .registerCommandContextListener(new CaseNotificationListener(caseNumber, true, clock));
+    }
 
-@Override
-public void onCaseChanged(String caseNumber, InstantSource clock) { Context.getCommandContext().registerCommandContextListener(new CaseNotificationListener(caseNumber, false, clock)); }
+    @Override
+    public void onCaseChanged(String caseNumber, InstantSource clock) {
+        Context.getCommandContext()
+                .registerCommandContextListener(new CaseNotificationListener(caseNumber, false, clock));
+    }
 
-/** Copies the applicant's addresses to the new case's shard if it has none. */
-@Override
-public void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {
-if (shards.all().size() == 1) { return; }
-try {
-NotificationService target = shards.engine(shards.shardOf(caseNumber)).service(NotificationService.class);
-if (target.contacts(applicant).isEmpty()) {
-shards.engines().stream().flatMap(shard -> shard.service(NotificationService.class).contacts(applicant).stream()).distinct().toList().forEach(contact -> target.replicateContact(applicant, contact));
-}
-} catch (EngineException e) {
-LOG.warn("Notifications for case {} will be shown but not sent until an address is set: {}", caseNumber, e.code());
-}
-}
+    /** Copies the applicant's addresses to the new case's shard if it has none. */
+    @Override
+    public void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {
+        if (shards.all().size() == 1) {
+            return;
+        }
+        try {
+            NotificationService target =
+                    shards.engine(shards.shardOf(caseNumber)).service(NotificationService.class);
+            if (target.contacts(applicant).isEmpty()) {
+                shards.engines().stream()
+                        .flatMap(shard -> shard.service(NotificationService.class).contacts(applicant).stream())
+                        .distinct()
+                        .toList()
+                        .forEach(contact -> target.replicateContact(applicant, contact));
+            }
+        } catch (EngineException e) {
+            LOG.warn(
+                    "Notifications for case {} will be shown but not sent until an address is set: {}",
+                    caseNumber,
+                    e.code());
+        }
+    }
 }

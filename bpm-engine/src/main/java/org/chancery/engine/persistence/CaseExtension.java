@@ -1,32 +1,37 @@
 package org.chancery.engine.persistence;
 
-import java.util.List;
-import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
-import java.time.InstantSource;
-import org.chancery.engine.EngineModule;
-import org.chancery.engine.Actor;
 import java.sql.Connection;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineModule;
 import org.chancery.engine.EngineModules;
 import org.chancery.engine.ShardRegistry;
-import java.util.Optional;
+import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
+
 /** A module that observes cases or restricts access to them. Unless noted, methods run in the case's transaction. */
 public interface CaseExtension extends EngineModule {
 
-/** Returns the installed modules with this extension. */
-static List<CaseExtension> installed() { return EngineModules.implementing(CaseExtension.class); }
+    /** Returns the installed modules with this extension. */
+    static List<CaseExtension> installed() {
+        return EngineModules.implementing(CaseExtension.class);
+    }
 
-/** Called while a case starts. */
-default void onCaseStarted(String caseNumber, InstantSource clock) {}
+    /** Called while a case starts. */
+    default void onCaseStarted(String caseNumber, InstantSource clock) {}
 
-/** Called when a case's status or deadlines may have changed, possibly several times in one transaction. */
-default void onCaseChanged(String caseNumber, InstantSource clock) {}
+    /** Called when a case's status or deadlines may have changed, possibly several times in one transaction. */
+    default void onCaseChanged(String caseNumber, InstantSource clock) {}
 
-/** Called while a case's root process instance ends, whether it completed or was cancelled. */
-default void onCaseEnded(Connection connection, CaseEntity ended, ExecutionEntity instance) {}
+    /** Called while a case's root process instance ends, whether it completed or was cancelled. */
+    default void onCaseEnded(Connection connection, CaseEntity ended, ExecutionEntity instance) {}
 
-/** Called on the applicant's node after the submission has committed, also if it was a retry. Must not throw. */
-default void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {}
+    /** Called on the applicant's node after the submission has committed, also if it was a retry. Must not throw. */
+    default void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {}
 
-/** Returns an error code if the user must not open the case or its tasks, although their groups allow it. */
-default Optional<String> vetoAccess(Connection connection, CaseEntity subject, Actor user) { return Optional.empty(); }
+    /** Returns an error code if the user must not open the case or its tasks, although their groups allow it. */
+    default Optional<String> vetoAccess(Connection connection, CaseEntity subject, Actor user) {
+        return Optional.empty();
+    }
 }

@@ -178,9 +178,11 @@ public final class CaseRepository {
     }
 
     /** Returns the error code with which a module {@linkplain CaseExtension#vetoAccess vetoes} the user's access. */
-public Optional<String> findAccessVeto(CaseEntity caseEntity, Actor actor) {
-return CaseExtension.installed().stream().flatMap(module -> module.vetoAccess(connection, caseEntity, actor).stream()).findFirst();
-}
+    public Optional<String> findAccessVeto(CaseEntity caseEntity, Actor actor) {
+        return CaseExtension.installed().stream()
+                .flatMap(module -> module.vetoAccess(connection, caseEntity, actor).stream())
+                .findFirst();
+    }
 
     private List<CaseEntity> page(String condition, List<Object> values, String query, int offset, int limit) {
         String filter = "";

@@ -1,6 +1,5 @@
 package org.chancery.engine.persistence;
 
-import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.ledger.Ledger;
 
 /**
@@ -15,7 +15,6 @@ import org.chancery.ledger.Ledger;
  * nodes.
  */
 public final class DeploymentLeafFinder {
-
 
     /** Upper bound for clock skew and slow transactions. */
     private static final Duration TOLERANCE = Duration.ofMinutes(10);

@@ -1,9 +1,9 @@
 package org.chancery.engine.persistence;
 
-import org.chancery.engine.command.ServiceCall;
-import org.chancery.engine.command.ServiceInvoker;
 import java.sql.SQLException;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.command.ServiceInvoker;
 import org.operaton.bpm.engine.ProcessEngineException;
 
 /**
@@ -12,10 +12,16 @@ import org.operaton.bpm.engine.ProcessEngineException;
  */
 public record ExceptionTranslator(ServiceInvoker next) implements ServiceInvoker {
 
-@Override
-public Object invoke(ServiceCall call) {
-try { return next.invoke(call); } catch (EngineException e) { throw e; } catch (RuntimeException e) { throw isInfrastructureError(e) ? TransactionRunner.translate(e) : e; }
-}
+    @Override
+    public Object invoke(ServiceCall call) {
+        try {
+            return next.invoke(call);
+        } catch (EngineException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw isInfrastructureError(e) ? TransactionRunner.translate(e) : e;
+        }
+    }
 
     private static boolean isInfrastructureError(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {

@@ -1,6 +1,5 @@
 package org.chancery.engine.persistence;
 
-import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.form.FormField;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
 
 /**
@@ -31,7 +31,6 @@ import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
  * finds the key of the earlier version.
  */
 final class PersonListMatcher {
-
 
     private final Set<String> identifiers;
     private final List<JsonNode> rows;
@@ -60,8 +59,9 @@ final class PersonListMatcher {
                 .map(FormField::key)
                 .collect(Collectors.toSet());
         this.rows = rows;
-        stored.forEach((slot, entry) ->
-                entry.value().filter(text -> !text.isEmpty()).ifPresent(text -> existing.put(slot, JsonCodec.parse(text))));
+        stored.forEach((slot, entry) -> entry.value()
+                .filter(text -> !text.isEmpty())
+                .ifPresent(text -> existing.put(slot, JsonCodec.parse(text))));
     }
 
     /**

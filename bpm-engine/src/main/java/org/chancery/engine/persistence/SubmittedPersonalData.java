@@ -1,6 +1,5 @@
 package org.chancery.engine.persistence;
 
-import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,11 +14,11 @@ import java.util.stream.Collectors;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
 
 /** The personal values in a submitted form, each with the subject whose key encrypts it. */
 public final class SubmittedPersonalData {
-
 
     private final CaseSubjectIds persons;
     private final List<Entry> entries = new ArrayList<>();
@@ -78,8 +77,8 @@ public final class SubmittedPersonalData {
 
     private static List<JsonNode> parseRows(FormField list, String json) {
         List<JsonNode> rows = new ArrayList<>();
-            JsonCodec.parse(json).forEach(rows::add);
-            return rows;
+        JsonCodec.parse(json).forEach(rows::add);
+        return rows;
     }
 
     /** Returns the persons whose keys {@link #store} needs. */

@@ -1,16 +1,16 @@
 package org.chancery.engine.persistence;
 
-import org.chancery.engine.Actor;
-import org.chancery.engine.identity.ActorContext;
 import java.sql.Connection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.CommitRejectedException;
 import org.chancery.engine.gate.DatabaseOutageClassifier;
 import org.chancery.engine.gate.RedactedException;
+import org.chancery.engine.identity.ActorContext;
 import org.operaton.bpm.engine.BadUserRequestException;
 import org.operaton.bpm.engine.OptimisticLockingException;
 import org.operaton.bpm.engine.SuspendedEntityInteractionException;
@@ -45,9 +45,10 @@ public final class TransactionRunner {
         }
     }
 
-/** Like {@link #run}, and the record names this user as its actor (I7). */
-public <T> T runAs(Actor actor, Function<Connection, T> block) { return ActorContext.runAs(actor, () -> run(block)); }
-
+    /** Like {@link #run}, and the record names this user as its actor (I7). */
+    public <T> T runAs(Actor actor, Function<Connection, T> block) {
+        return ActorContext.runAs(actor, () -> run(block));
+    }
 
     /**
      * Like {@link #run}, with up to ten attempts on optimistic locking conflicts, e.g. when concurrently completed

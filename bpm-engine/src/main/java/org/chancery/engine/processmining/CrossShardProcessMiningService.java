@@ -1,6 +1,5 @@
 package org.chancery.engine.processmining;
 
-import org.chancery.engine.routing.CrossShardService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -8,6 +7,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CaseHistory;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ProcessMiningService;
+import org.chancery.engine.routing.CrossShardService;
 
 /** Reads the case histories of all running shards in sequence. */
 public interface CrossShardProcessMiningService extends ProcessMiningService, CrossShardService {

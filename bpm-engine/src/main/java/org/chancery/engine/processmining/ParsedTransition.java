@@ -1,6 +1,7 @@
 package org.chancery.engine.processmining;
 
 import static org.chancery.engine.json.JsonCodec.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Instant;
@@ -13,7 +14,6 @@ import org.chancery.ledger.Leaf;
 
 /** A transition with its record's header, which supplies the members that the transition omits. */
 record ParsedTransition(long entry, JsonNode header, JsonNode members) {
-
 
     /** @param privatePartReader called only if the transitions did not fit in the public part */
     static List<ParsedTransition> parseAll(Leaf leaf, Function<Leaf, Optional<PrivatePart>> privatePartReader) {

@@ -1,6 +1,7 @@
 package org.chancery.engine.recovery;
 
 import static org.chancery.engine.json.JsonCodec.JSON;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

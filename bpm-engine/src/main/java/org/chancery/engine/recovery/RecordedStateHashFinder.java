@@ -1,6 +1,7 @@
 package org.chancery.engine.recovery;
 
 import static org.chancery.engine.json.JsonCodec.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,7 @@
 package org.chancery.engine.recovery;
 
 import static org.chancery.engine.json.JsonCodec.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import org.chancery.engine.gate.LedgerRecordFactory;
@@ -9,7 +10,6 @@ import org.chancery.ledger.Leaf;
 
 /** The fields of a record's public part that replay needs. */
 record ReplayHeader(String kind) {
-
 
     static ReplayHeader parse(Leaf leaf) {
         try {

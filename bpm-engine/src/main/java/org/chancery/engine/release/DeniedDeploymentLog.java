@@ -1,6 +1,5 @@
 package org.chancery.engine.release;
 
-import org.chancery.engine.command.ServiceInvoker;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +15,7 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.ReleaseService.DeniedAttempt;
 import org.chancery.engine.ReleaseService.EntryPoint;
+import org.chancery.engine.command.ServiceInvoker;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
@@ -48,9 +48,16 @@ public final class DeniedDeploymentLog {
             "enactment.same-person",
             ReleaseOnlyDeploymentGuard.ERROR_CODE);
 
-/** The monitored commands. The first argument of each is the actor. */
-private static final Map<String, EntryPoint> ENTRY_POINTS = Map.of("models.deploy", EntryPoint.DEPLOYMENT, "drafts.create", EntryPoint.IMPORT, "releases.propose", EntryPoint.PROPOSAL, "releases.approve", EntryPoint.APPROVAL);
-
+    /** The monitored commands. The first argument of each is the actor. */
+    private static final Map<String, EntryPoint> ENTRY_POINTS = Map.of(
+            "models.deploy",
+            EntryPoint.DEPLOYMENT,
+            "drafts.create",
+            EntryPoint.IMPORT,
+            "releases.propose",
+            EntryPoint.PROPOSAL,
+            "releases.approve",
+            EntryPoint.APPROVAL);
 
     private final TransactionRunner transactions;
     private final Ledger ledger;
@@ -62,15 +69,22 @@ private static final Map<String, EntryPoint> ENTRY_POINTS = Map.of("models.deplo
         this.clock = clock;
     }
 
-/** Returns the interceptor that records denials of the monitored commands. */
-public ServiceInvoker interceptor(ServiceInvoker next) {
-return call -> { try { return next.invoke(call); } catch (NotPermitted denial) {
-if (AUTHORIZATION_ERRORS.contains(denial.code())) {
-call.command().map(command -> ENTRY_POINTS.get(command.value())).ifPresent(entryPoint -> recordSeparately((Actor) call.arguments().getFirst(), entryPoint));
-}
-throw denial; } };
-}
-
+    /** Returns the interceptor that records denials of the monitored commands. */
+    public ServiceInvoker interceptor(ServiceInvoker next) {
+        return call -> {
+            try {
+                return next.invoke(call);
+            } catch (NotPermitted denial) {
+                if (AUTHORIZATION_ERRORS.contains(denial.code())) {
+                    call.command()
+                            .map(command -> ENTRY_POINTS.get(command.value()))
+                            .ifPresent(entryPoint ->
+                                    recordSeparately((Actor) call.arguments().getFirst(), entryPoint));
+                }
+                throw denial;
+            }
+        };
+    }
 
     /** Uses a new record id; under the rejected command's id, that command would count as executed. */
     private void recordSeparately(Actor actor, EntryPoint entryPoint) {

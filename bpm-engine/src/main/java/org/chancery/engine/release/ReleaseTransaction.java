@@ -42,10 +42,10 @@ record ReleaseTransaction(Connection connection, Ledger ledger, Actor actor, Ins
         return CommandIdContext.runWith(
                 record,
                 () -> transactions.runAs(actor, connection -> {
-                            Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-                            work.accept(new ReleaseTransaction(connection, ledger, actor, now, id));
-                            return id;
-                        }));
+                    Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+                    work.accept(new ReleaseTransaction(connection, ledger, actor, now, id));
+                    return id;
+                }));
     }
 
     static Role role(Actor actor) {

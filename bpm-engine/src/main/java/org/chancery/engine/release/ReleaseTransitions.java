@@ -1,7 +1,7 @@
 package org.chancery.engine.release;
 
-import org.chancery.engine.json.JsonCodec;
 import static org.chancery.engine.json.JsonCodec.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Map;
@@ -17,11 +17,11 @@ import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.ReleaseService.Step;
 import org.chancery.engine.ReleaseService.Terms;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.ledger.Ledger;
 
 /** Builds and reads the public content of release records. */
 final class ReleaseTransitions {
-
 
     private ReleaseTransitions() {}
 

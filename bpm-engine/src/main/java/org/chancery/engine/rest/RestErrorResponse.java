@@ -1,6 +1,7 @@
 package org.chancery.engine.rest;
 
 import static org.chancery.engine.json.JsonCodec.JSON;
+
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

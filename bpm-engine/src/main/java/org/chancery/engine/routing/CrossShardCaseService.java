@@ -1,6 +1,5 @@
 package org.chancery.engine.routing;
 
-import org.chancery.engine.persistence.CaseExtension;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,11 +12,10 @@ import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.cases.IdempotencyKey;
+import org.chancery.engine.persistence.CaseExtension;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardReplica;
-import org.chancery.ledger.Receipt;
-import org.chancery.ledger.proof.CaseProofPage;
 
 /** Submits an application to the shard of its jurisdiction, and merges case lists. */
 public interface CrossShardCaseService extends CaseService, CrossShardService {
@@ -36,7 +34,7 @@ public interface CrossShardCaseService extends CaseService, CrossShardService {
             }
             String number = previous.orElse(owner).cases().start(actor, service, form, idempotencyKey);
             CaseExtension.installed().forEach(module -> module.afterSubmission(shards(), actor, number));
-return number;
+            return number;
         };
         try {
             return submit.apply(findOwner(service, form));

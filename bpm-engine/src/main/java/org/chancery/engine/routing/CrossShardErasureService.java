@@ -27,8 +27,7 @@ public interface CrossShardErasureService extends ErasureService, CrossShardServ
 
     Logger LOG = LoggerFactory.getLogger(CrossShardErasureService.class);
     int MAX_RESULTS = 500;
-    Comparator<Erasure> PENDING_FIRST = Comparator.comparing(
-                    (Erasure one) -> one.state() != State.REQUESTED)
+    Comparator<Erasure> PENDING_FIRST = Comparator.comparing((Erasure one) -> one.state() != State.REQUESTED)
             .thenComparing(Erasure::requestedAt, Comparator.reverseOrder());
 
     @Override
@@ -88,7 +87,8 @@ public interface CrossShardErasureService extends ErasureService, CrossShardServ
                 .filter(target -> target.id().equals(erasureId))
                 .flatMap(target -> own.stream()
                         .filter(one -> one.person().equals(target.person()))
-                        .filter(one -> !shards().shardOf(one.caseNumber()).equals(shards().shardOf(target.caseNumber()))))
+                        .filter(one ->
+                                !shards().shardOf(one.caseNumber()).equals(shards().shardOf(target.caseNumber()))))
                 .collect(Collectors.toMap(Erasure::caseNumber, Erasure::id));
     }
 
@@ -127,8 +127,9 @@ public interface CrossShardErasureService extends ErasureService, CrossShardServ
         List<String> missed = shards().replicas().all().stream()
                 .flatMap(copy -> copy.read(rows -> new ErasureRepository(rows).findById(erasureId)).stream())
                 .filter(erasure -> erasure.state() == State.REQUESTED)
-                .flatMap(erasure -> shards().applicants().casesInOtherShards(erasure.caseNumber(), erasure.person()).stream()
-                        .filter(other -> !isRequested(shards().shardOf(other), erasure.person())))
+                .flatMap(erasure ->
+                        shards().applicants().casesInOtherShards(erasure.caseNumber(), erasure.person()).stream()
+                                .filter(other -> !isRequested(shards().shardOf(other), erasure.person())))
                 .toList();
         if (!missed.isEmpty()) {
             throw new EngineException.NotPermitted("erasure.other-shards", Map.of("cases", String.join(", ", missed)));

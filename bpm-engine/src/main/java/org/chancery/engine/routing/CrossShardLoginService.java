@@ -34,7 +34,8 @@ public interface CrossShardLoginService extends LoginService, CrossShardService 
 
     @Override
     default Optional<String> findFederatedAccount(String person) {
-        return main().findFederatedAccount(person).filter(account -> !shards().applicants().isErased(person));
+        return main().findFederatedAccount(person)
+                .filter(account -> !shards().applicants().isErased(person));
     }
 
     @Override

@@ -115,7 +115,8 @@ public interface CrossShardProcessAdminService extends ProcessAdminService, Cros
 
     @Override
     default Optional<Batch> findBatch(Actor actor, String batch) {
-        return all().flatMap(shard -> shard.findBatch(actor, batch).stream()).reduce(CrossShardProcessAdminService::sum);
+        return all().flatMap(shard -> shard.findBatch(actor, batch).stream())
+                .reduce(CrossShardProcessAdminService::sum);
     }
 
     private static Batch sum(Batch one, Batch other) {

@@ -6,6 +6,6 @@ package org.chancery.engine.routing;
  */
 public interface CrossShardService {
 
-/** Returns this node's shards. Supplied by the engine. */
-DefaultShardRegistry shards();
+    /** Returns this node's shards. Supplied by the engine. */
+    DefaultShardRegistry shards();
 }

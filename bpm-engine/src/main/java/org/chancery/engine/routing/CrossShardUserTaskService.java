@@ -15,6 +15,4 @@ public interface CrossShardUserTaskService extends UserTaskService, CrossShardSe
                 .limit(MAX_RESULTS)
                 .toList();
     }
-
-    
 }

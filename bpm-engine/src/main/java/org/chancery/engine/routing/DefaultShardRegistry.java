@@ -1,6 +1,5 @@
 package org.chancery.engine.routing;
 
-import org.chancery.ledger.SubjectKeyStore;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +24,7 @@ import org.chancery.engine.shard.JurisdictionMap;
 import org.chancery.engine.shard.LocalShardReplicas;
 import org.chancery.engine.shard.ShardIdScheme;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.SubjectKeyStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +43,7 @@ public final class DefaultShardRegistry implements ShardRegistry, AutoCloseable 
 
     private final Engine main;
     private final LocalShardReplicas replicas;
-private final CrossShardApplicantLookup applicants;
+    private final CrossShardApplicantLookup applicants;
     private final BiFunction<String, Ledger, Engine> engineFactory;
     private final Map<String, ShardSupervisor> additional = new ConcurrentSkipListMap<>();
     private final AtomicBoolean changed = new AtomicBoolean();
@@ -52,11 +52,14 @@ private final CrossShardApplicantLookup applicants;
 
     /** @param engineFactory starts a shard's engine on its ledger */
     public DefaultShardRegistry(
-            Engine main, LocalShardReplicas replicas, SubjectKeyStore keys, BiFunction<String, Ledger, Engine> engineFactory) {
+            Engine main,
+            LocalShardReplicas replicas,
+            SubjectKeyStore keys,
+            BiFunction<String, Ledger, Engine> engineFactory) {
         this.main = main;
         this.replicas = replicas;
         this.engineFactory = engineFactory;
-this.applicants = new CrossShardApplicantLookup(this, keys);
+        this.applicants = new CrossShardApplicantLookup(this, keys);
     }
 
     /** Blocks until each existing shard has started or failed once. Shards added later start automatically. */
@@ -169,8 +172,9 @@ this.applicants = new CrossShardApplicantLookup(this, keys);
         return replicas;
     }
 
-public CrossShardApplicantLookup applicants() { return applicants; }
-
+    public CrossShardApplicantLookup applicants() {
+        return applicants;
+    }
 
     boolean isSingleShard() {
         return additional.isEmpty();

@@ -1,27 +1,33 @@
 package org.chancery.engine.routing;
 
-import org.chancery.engine.RouteById;
-import org.chancery.engine.command.ServiceInvoker;
-import org.chancery.engine.RouteByCase;
-import org.chancery.engine.Engine;
-import org.chancery.engine.command.ServiceCall;
 import java.lang.reflect.Parameter;
+import org.chancery.engine.Engine;
+import org.chancery.engine.RouteByCase;
+import org.chancery.engine.RouteById;
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.command.ServiceInvoker;
 
 /** Passes a call to the shard named by its {@link RouteByCase} or {@link RouteById} argument, or else to the main shard. */
 public record ShardRouter(DefaultShardRegistry shards) implements ServiceInvoker {
 
-@Override
-public Object invoke(ServiceCall call) {
-if (call.method().getDeclaringClass() == CrossShardService.class) { return shards; }
-return call.invokeOn(targetOf(call).service(call.service()));
-}
+    @Override
+    public Object invoke(ServiceCall call) {
+        if (call.method().getDeclaringClass() == CrossShardService.class) {
+            return shards;
+        }
+        return call.invokeOn(targetOf(call).service(call.service()));
+    }
 
-private Engine targetOf(ServiceCall call) {
-Parameter[] parameters = call.method().getParameters();
-for (int i = 0; i < parameters.length; i++) {
-if (parameters[i].isAnnotationPresent(RouteByCase.class)) { return shards.engineForCase((String) call.arguments().get(i)); }
-if (parameters[i].isAnnotationPresent(RouteById.class)) { return shards.engineForId((String) call.arguments().get(i)); }
-}
-return shards.main();
-}
+    private Engine targetOf(ServiceCall call) {
+        Parameter[] parameters = call.method().getParameters();
+        for (int i = 0; i < parameters.length; i++) {
+            if (parameters[i].isAnnotationPresent(RouteByCase.class)) {
+                return shards.engineForCase((String) call.arguments().get(i));
+            }
+            if (parameters[i].isAnnotationPresent(RouteById.class)) {
+                return shards.engineForId((String) call.arguments().get(i));
+            }
+        }
+        return shards.main();
+    }
 }

@@ -1,8 +1,5 @@
 package org.chancery.engine.rowimage;
 
-import org.chancery.engine.EngineModule;
-import java.util.stream.Stream;
-import org.chancery.engine.EngineModules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
 
 /**
  * Reads the SQL scripts of the modules that own tables: {@code org/chancery/engine/schema/MODULE/version-N.sql} (ADR
@@ -20,7 +20,10 @@ public final class SchemaModules {
     /** The module that owns every table that no other module creates, including Operaton's. */
     public static final String CORE = "core";
 
-    private static final List<String> MODULES = Stream.concat(Stream.of(CORE), EngineModules.implementing(EngineModule.class).stream().map(EngineModule::id)).toList();
+    private static final List<String> MODULES = Stream.concat(
+                    Stream.of(CORE),
+                    EngineModules.implementing(EngineModule.class).stream().map(EngineModule::id))
+            .toList();
     private static final Pattern CREATE_TABLE = Pattern.compile("CREATE\\s+TABLE\\s+(\\w+)");
     private static final Map<String, String> OWNERS = findOwners();
 

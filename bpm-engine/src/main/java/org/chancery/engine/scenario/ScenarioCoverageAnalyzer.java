@@ -1,6 +1,5 @@
 package org.chancery.engine.scenario;
 
-import org.chancery.engine.json.JsonCodec;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +20,7 @@ import org.chancery.engine.ModelXmlParser;
 import org.chancery.engine.ScenarioService.Coverage;
 import org.chancery.engine.ScenarioService.Part;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.sandbox.SandboxEngine;
 import org.chancery.ledger.Leaf;
 import org.w3c.dom.Element;

@@ -1,6 +1,5 @@
 package org.chancery.engine.scenario;
 
-import org.chancery.engine.CityCaseService;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.chancery.engine.Actor;
+import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelService;
@@ -64,7 +64,7 @@ public final class ScenarioDriver {
     }
 
     /** Makes a case that the last action started the current one. */
-public void addCase(String number) {
+    public void addCase(String number) {
         cases.add(new ScenarioCase(environment, number));
         current = cases.size() - 1;
     }
@@ -95,8 +95,13 @@ public void addCase(String number) {
     /** Starts a case without an applicant. */
     void startExOfficio(String service, Map<String, Object> facts) {
         String key = UUID.randomUUID().toString();
-        environment.service(CityCaseService.class).open(CityServices.TWIN, service, ScenarioValueCodec.toVariables(facts), key);
-        addCase(environment.service(CityCaseService.class).findCaseNumber(CityServices.TWIN, key).orElseThrow());
+        environment
+                .service(CityCaseService.class)
+                .open(CityServices.TWIN, service, ScenarioValueCodec.toVariables(facts), key);
+        addCase(environment
+                .service(CityCaseService.class)
+                .findCaseNumber(CityServices.TWIN, key)
+                .orElseThrow());
         jobs.runUntilIdle();
     }
 
@@ -204,8 +209,9 @@ public void addCase(String number) {
         jobs.runUntilIdle();
     }
 
-void runDueJobs() { jobs.runUntilIdle(); }
-
+    void runDueJobs() {
+        jobs.runUntilIdle();
+    }
 
     private void runAs(Actor actor, Runnable action) {
         ActorContext.runAs(

@@ -27,10 +27,12 @@ public record ScenarioEnvironment(
         InstantSource clock,
         Consumer<Instant> setClock,
         Runnable backgroundTasks,
-        Consumer<Runnable> withRetry) implements EngineServices {
+        Consumer<Runnable> withRetry)
+        implements EngineServices {
 
     static ScenarioEnvironment of(SandboxEngine engine, Optional<BusinessCalendar> calendar) {
-        return new ScenarioEnvironment(engine.services().services(),
+        return new ScenarioEnvironment(
+                engine.services().services(),
                 engine.processEngine(),
                 engine.ledger(),
                 calendar,
@@ -40,9 +42,10 @@ public record ScenarioEnvironment(
                 Runnable::run);
     }
 
-@Override
-public <T> T service(Class<T> type) { return services.service(type); }
-
+    @Override
+    public <T> T service(Class<T> type) {
+        return services.service(type);
+    }
 
     ScenarioTimeFormat timeFormat() {
         return ScenarioTimeFormat.of(calendar);

@@ -3,20 +3,24 @@ package org.chancery.engine.scenario;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.chancery.engine.EngineModule;
+
 /** A module that adds sentences to the scenario language. */
 public interface ScenarioExtension extends EngineModule {
 
-/** Returns the module's sentences. Called for every line, so return a constant. */
-List<Sentence> sentences();
+    /** Returns the module's sentences. Called for every line, so return a constant. */
+    List<Sentence> sentences();
 
-/**
- * A sentence and what it does. An action may have indented values, and all due jobs run after it.
- *
- * @param step executes a line; throws {@link ScenarioStepException} if it fails
- */
-record Sentence(SentenceWording wording, boolean isAction, BiConsumer<ScenarioScript.Line, ScenarioDriver> step) implements SentenceSyntax {
+    /**
+     * A sentence and what it does. An action may have indented values, and all due jobs run after it.
+     *
+     * @param step executes a line; throws {@link ScenarioStepException} if it fails
+     */
+    record Sentence(SentenceWording wording, boolean isAction, BiConsumer<ScenarioScript.Line, ScenarioDriver> step)
+            implements SentenceSyntax {
 
-@Override
-public boolean takesValues() { return isAction; }
-}
+        @Override
+        public boolean takesValues() {
+            return isAction;
+        }
+    }
 }

@@ -71,13 +71,18 @@ public final class ScenarioInterpreter {
             lastActionLeaf = driver.environment().ledger().head().size();
         }
         switch (line.sentence()) {
-case ScenarioSentence builtIn -> execute(builtIn, line);
-case ScenarioExtension.Sentence added -> { added.step().accept(line, driver); if (added.isAction()) { driver.runDueJobs(); } }
-}
-}
+            case ScenarioSentence builtIn -> execute(builtIn, line);
+            case ScenarioExtension.Sentence added -> {
+                added.step().accept(line, driver);
+                if (added.isAction()) {
+                    driver.runDueJobs();
+                }
+            }
+        }
+    }
 
-private void execute(ScenarioSentence sentence, Line line) {
-Map<String, Object> values = line.values();
+    private void execute(ScenarioSentence sentence, Line line) {
+        Map<String, Object> values = line.values();
         String applicant = ScenarioActors.APPLICANT.organisation();
         switch (sentence) {
             case USUAL -> defaults = Optional.of(new ScenarioScript.DefaultApplication(line.argument(0), values));

@@ -1,6 +1,5 @@
 package org.chancery.engine.scenario;
 
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -8,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.chancery.engine.ScenarioService;
@@ -37,10 +37,13 @@ public final class ScenarioScript {
         }
 
         /** Returns an indented value as text; empty if it is missing. */
-public String textValue(String key) { return Objects.toString(ScenarioValueCodec.toFormValues(List.of(), values).get(key), ""); }
+        public String textValue(String key) {
+            return Objects.toString(
+                    ScenarioValueCodec.toFormValues(List.of(), values).get(key), "");
+        }
 
-/** @throws ScenarioStepException if the argument names none of the constants */
-public <E extends Enum<E>> E enumArgument(int index, Class<E> type) {
+        /** @throws ScenarioStepException if the argument names none of the constants */
+        public <E extends Enum<E>> E enumArgument(int index, Class<E> type) {
             return EnumSet.allOf(type).stream()
                     .filter(constant -> constant.name().equalsIgnoreCase(argument(index)))
                     .findFirst()

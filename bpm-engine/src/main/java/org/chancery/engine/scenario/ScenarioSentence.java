@@ -1,6 +1,5 @@
 package org.chancery.engine.scenario;
 
-
 /**
  * The sentences of the scenario language. They define the syntax of long-lived files, so they are not in the message
  * bundles. Each has English and Chinese templates, separated by {@code |}, with placeholders in the same order; a file
@@ -58,18 +57,22 @@ enum ScenarioSentence implements SentenceSyntax {
 
     private final SentenceWording wording;
 
-ScenarioSentence(String english, String chinese) { this.wording = new SentenceWording(english, chinese); }
+    ScenarioSentence(String english, String chinese) {
+        this.wording = new SentenceWording(english, chinese);
+    }
 
-@Override
-public SentenceWording wording() { return wording; }
+    @Override
+    public SentenceWording wording() {
+        return wording;
+    }
 
-@Override public
-    boolean isAction() {
+    @Override
+    public boolean isAction() {
         return compareTo(BACK) <= 0;
     }
 
-    @Override public
-    boolean takesValues() {
+    @Override
+    public boolean takesValues() {
         return switch (this) {
             case USUAL, OPENS, FILES, FILES_USUAL, ANSWERS, ANSWERS_USUAL, DOES, WORKS, MESSAGE -> true;
             case FILING_REFUSED, STEP_REFUSED -> true;

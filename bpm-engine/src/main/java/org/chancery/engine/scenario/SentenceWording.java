@@ -1,15 +1,16 @@
 package org.chancery.engine.scenario;
 
-import java.util.Iterator;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.regex.MatchResult;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /** The English and Chinese templates of a sentence, separated by {@code |}, with placeholders such as {@code <step>}. */
 public final class SentenceWording {
 
@@ -58,7 +59,8 @@ public final class SentenceWording {
 
     /** Returns the three templates most similar to an unrecognised line, by shared character pairs. */
     static List<String> suggestions(String line) {
-        return SentenceSyntax.all().map(SentenceSyntax::wording)
+        return SentenceSyntax.all()
+                .map(SentenceSyntax::wording)
                 .flatMap(sentence -> Stream.concat(sentence.english.stream(), sentence.chinese.stream()))
                 .sorted(Comparator.comparingDouble(template -> -similarity(template, line)))
                 .limit(3)

@@ -47,8 +47,8 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
         List<String> codes = jurisdictions.stream().sorted().toList();
         if (transactions.run(connection -> isNew(connection, name, codes))) {
             BusinessTransition added = addedTransition(name).with("jurisdictions", codes);
-            shard.withSubmissionsPaused(() ->
-                    transactions.runAs(administrator, tx -> register(tx, name, codes, added)));
+            shard.withSubmissionsPaused(
+                    () -> transactions.runAs(administrator, tx -> register(tx, name, codes, added)));
         }
     }
 

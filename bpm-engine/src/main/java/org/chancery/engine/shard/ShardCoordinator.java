@@ -1,8 +1,8 @@
 package org.chancery.engine.shard;
 
-import org.chancery.engine.Command;
 import java.util.Set;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Command;
 
 /** The decisions that the main shard makes for all shards. All calls are idempotent. */
 public interface ShardCoordinator {

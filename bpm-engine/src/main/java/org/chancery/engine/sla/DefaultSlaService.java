@@ -1,6 +1,5 @@
 package org.chancery.engine.sla;
 
-import org.chancery.engine.persistence.CaseExtension;
 import java.sql.Connection;
 import java.time.InstantSource;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseExtension;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 

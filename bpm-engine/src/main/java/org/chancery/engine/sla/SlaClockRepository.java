@@ -1,6 +1,5 @@
 package org.chancery.engine.sla;
 
-import org.chancery.engine.json.JsonCodec;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,11 +14,11 @@ import java.util.stream.Stream;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaService.Limit;
 import org.chancery.engine.SlaService.Pause;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.persistence.Jdbc;
 
 /** Accesses {@code CH_CLOCK} and the clock columns of {@code CH_CASE} that lists read. */
 final class SlaClockRepository {
-
 
     /**
      * A case's stored clock.

@@ -1,9 +1,9 @@
 package org.chancery.engine.sla;
 
-import org.chancery.engine.persistence.CaseExtension;
 import java.time.InstantSource;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseExtension;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.slf4j.Logger;

@@ -1,11 +1,11 @@
 package org.chancery.engine.statistics;
 
-import org.chancery.engine.routing.CrossShardService;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.StatisticsService;
+import org.chancery.engine.routing.CrossShardService;
 
 /** Aggregates the statistics of all running shards. */
 public interface CrossShardStatisticsService extends StatisticsService, CrossShardService {

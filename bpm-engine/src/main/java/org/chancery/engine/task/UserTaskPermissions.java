@@ -94,7 +94,9 @@ public final class UserTaskPermissions {
     public WorkScope requireWorkScope() {
         if (workScopes.isEmpty()) {
             Optional<String> veto = findAccessVeto(actor);
-throw veto.isPresent() && !authority.workScopesFor(assignment, file).isEmpty() ? new NotPermitted(veto.get(), Map.of()) : rejection(authority, assignment, file);
+            throw veto.isPresent() && !authority.workScopesFor(assignment, file).isEmpty()
+                    ? new NotPermitted(veto.get(), Map.of())
+                    : rejection(authority, assignment, file);
         }
         return isAssignee() || workScopes.size() == 1
                 ? workScopes.getFirst()
@@ -138,7 +140,8 @@ throw veto.isPresent() && !authority.workScopesFor(assignment, file).isEmpty() ?
     }
 
     private Optional<String> findAccessVeto(Actor person) {
-return file.flatMap(found -> new CaseRepository(TaskAuthorizationSession.connection()).findAccessVeto(found, person));
+        return file.flatMap(
+                found -> new CaseRepository(TaskAuthorizationSession.connection()).findAccessVeto(found, person));
     }
 
     private boolean isExcluded(WorkScope workScope) {

@@ -1,14 +1,14 @@
 package org.chancery.engine.workbench;
 
-import org.chancery.engine.shard.ShardCoordinator;
-import org.chancery.engine.node.EngineBootstrap;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.node.EngineBootstrap;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.sandbox.SandboxServiceLayer;
 import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.shard.ShardCoordinator;
 import org.chancery.engine.shard.ShardReplica;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;

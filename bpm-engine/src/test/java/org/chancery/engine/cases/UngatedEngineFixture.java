@@ -1,6 +1,5 @@
 package org.chancery.engine.cases;
 
-import org.chancery.engine.node.EngineBootstrap;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -28,6 +27,7 @@ import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.gate.SharedMappingsEngineConfiguration;
+import org.chancery.engine.node.EngineBootstrap;
 import org.chancery.engine.recovery.SchemaInstaller;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.ProcessEngineConfiguration;

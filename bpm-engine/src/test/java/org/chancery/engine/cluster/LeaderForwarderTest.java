@@ -1,8 +1,5 @@
 package org.chancery.engine.cluster;
 
-import org.chancery.engine.command.ServiceCall;
-import org.chancery.engine.command.ServiceRegistry;
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +23,8 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.UserTaskService;
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.fixtures.FakeClusterMessaging;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.identity.CommandIdContext;
@@ -47,7 +47,8 @@ class LeaderForwarderTest {
     /** The ledger's initial term. */
     private static final long TERM = 1;
 
-    private static final ServiceCall CLAIM = ServiceCallFixture.capture(UserTaskService.class, tasks -> tasks.claim(CLERK, "t-1"));
+    private static final ServiceCall CLAIM =
+            ServiceCallFixture.capture(UserTaskService.class, tasks -> tasks.claim(CLERK, "t-1"));
 
     private final InMemoryLedger ledger = new InMemoryLedger();
     private final List<String> claimed = new ArrayList<>();
@@ -68,13 +69,14 @@ class LeaderForwarderTest {
                 return null;
             });
 
-    private final IdempotentCommandExecutor leader = new IdempotentCommandExecutor(services(tasks), services(tasks), ledger, () -> open);
+    private final IdempotentCommandExecutor leader =
+            new IdempotentCommandExecutor(services(tasks), services(tasks), ledger, () -> open);
 
     private static ServiceRegistry services(UserTaskService tasks) {
-ServiceRegistry registry = new ServiceRegistry();
-registry.register(UserTaskService.class, tasks);
-return registry;
-}
+        ServiceRegistry registry = new ServiceRegistry();
+        registry.register(UserTaskService.class, tasks);
+        return registry;
+    }
 
     /** A standby member. Each request uses the next queued connection. */
     private final class Standby extends FakeClusterMessaging {
@@ -108,10 +110,13 @@ return registry;
         return forwarder(members, new Replay(false, true));
     }
 
-private LeaderForwarder forwarder(Standby members, Replay replay) { return new LeaderForwarder(services(tasks), services(tasks), ledger, members, () -> open, replay); }
+    private LeaderForwarder forwarder(Standby members, Replay replay) {
+        return new LeaderForwarder(services(tasks), services(tasks), ledger, members, () -> open, replay);
+    }
 
-private static CommandCodec.Response decode(byte[] response) { return CommandCodec.decodeResponse(response, void.class); }
-
+    private static CommandCodec.Response decode(byte[] response) {
+        return CommandCodec.decodeResponse(response, void.class);
+    }
 
     private record Replay(boolean hasDiverged, boolean keepsUp) implements LeaderForwarder.Replay {
         @Override
@@ -192,8 +197,7 @@ private static CommandCodec.Response decode(byte[] response) { return CommandCod
     @Test
     void commandFromAnEarlierTermIsNotExecuted() {
         byte[] late = CommandCodec.encode(UUID.randomUUID(), CLAIM, TERM - 1);
-        assertThatThrownBy(() -> decode(leader.handleRequest(late)))
-                .isInstanceOf(EngineException.NotCurrent.class);
+        assertThatThrownBy(() -> decode(leader.handleRequest(late))).isInstanceOf(EngineException.NotCurrent.class);
         assertThat(claimed).isEmpty();
     }
 
@@ -207,34 +211,33 @@ private static CommandCodec.Response decode(byte[] response) { return CommandCod
         assertThat(ledger.head().size()).isEqualTo(2);
     }
 
-/** During an upgrade the next leader may run the older release. */
-@Test
-void leaderThatLacksACommandRejectsItOnlyIfItWasNotCommitted() {
-ServiceRegistry none = new ServiceRegistry();
-IdempotentCommandExecutor older = new IdempotentCommandExecutor(none, none, ledger, () -> true);
-byte[] request = CommandCodec.encode(UUID.randomUUID(), CLAIM, TERM);
-assertThatThrownBy(() -> decode(older.handleRequest(request))).hasMessageContaining("nodes.other-release");
+    /** During an upgrade the next leader may run the older release. */
+    @Test
+    void leaderThatLacksACommandRejectsItOnlyIfItWasNotCommitted() {
+        ServiceRegistry none = new ServiceRegistry();
+        IdempotentCommandExecutor older = new IdempotentCommandExecutor(none, none, ledger, () -> true);
+        byte[] request = CommandCodec.encode(UUID.randomUUID(), CLAIM, TERM);
+        assertThatThrownBy(() -> decode(older.handleRequest(request))).hasMessageContaining("nodes.other-release");
 
-leader.handleRequest(request);
+        leader.handleRequest(request);
 
-assertThatThrownBy(() -> decode(older.handleRequest(request))).isInstanceOf(EngineException.UnknownOutcome.class);
-}
+        assertThatThrownBy(() -> decode(older.handleRequest(request)))
+                .isInstanceOf(EngineException.UnknownOutcome.class);
+    }
 
-@Test
-void unreadableResponseLeavesTheOutcomeUnknown() {
-Standby members = new Standby();
-members.connections.add(payload -> Arrays.copyOf(leader.handleRequest(payload), 5));
+    @Test
+    void unreadableResponseLeavesTheOutcomeUnknown() {
+        Standby members = new Standby();
+        members.connections.add(payload -> Arrays.copyOf(leader.handleRequest(payload), 5));
 
-assertThatThrownBy(() -> forwarder(members).invoke(CLAIM)).isInstanceOf(EngineException.UnknownOutcome.class);
-}
-
+        assertThatThrownBy(() -> forwarder(members).invoke(CLAIM)).isInstanceOf(EngineException.UnknownOutcome.class);
+    }
 
     /** A new leader's state is unreliable until it has resolved earlier outcomes. */
     @Test
     void leaderWhoseGateIsClosedDoesNothing() {
         open = false;
-        byte[] response =
-                leader.handleRequest(CommandCodec.encode(UUID.randomUUID(), CLAIM, TERM));
+        byte[] response = leader.handleRequest(CommandCodec.encode(UUID.randomUUID(), CLAIM, TERM));
         assertThatThrownBy(() -> decode(response)).isInstanceOf(EngineException.NotCurrent.class);
         assertThat(claimed).isEmpty();
     }
@@ -248,11 +251,9 @@ assertThatThrownBy(() -> forwarder(members).invoke(CLAIM)).isInstanceOf(EngineEx
         };
         byte[] request = CommandCodec.encode(UUID.randomUUID(), CLAIM, TERM);
         byte[] response = leader.handleRequest(request);
-        assertThatThrownBy(() -> decode(response))
-                .isInstanceOf(EngineException.UnknownOutcome.class);
+        assertThatThrownBy(() -> decode(response)).isInstanceOf(EngineException.UnknownOutcome.class);
         open = true;
-        assertThat(decode(leader.handleRequest(request)).size())
-                .isEqualTo(2);
+        assertThat(decode(leader.handleRequest(request)).size()).isEqualTo(2);
         assertThat(claimed).containsExactly("t-1");
     }
 
@@ -273,7 +274,8 @@ assertThatThrownBy(() -> forwarder(members).invoke(CLAIM)).isInstanceOf(EngineEx
                 });
         failure = () -> stopsAt.equals("append") ? new EngineException.Failed("in the engine", stop.get()) : null;
         Standby members = new Standby();
-        members.connections.add(new IdempotentCommandExecutor(services(tasks), services(tasks), stopping, () -> true)::handleRequest);
+        members.connections.add(
+                new IdempotentCommandExecutor(services(tasks), services(tasks), stopping, () -> true)::handleRequest);
         members.connections.add(payload -> {
             ledger.quorum(true);
             return leader.handleRequest(payload);
@@ -296,7 +298,8 @@ assertThatThrownBy(() -> forwarder(members).invoke(CLAIM)).isInstanceOf(EngineEx
                     return null;
                 });
         ledger.members(new Standby());
-        IdempotentCommandExecutor partitioned = new IdempotentCommandExecutor(services(reading), services(reading), ledger, () -> true);
+        IdempotentCommandExecutor partitioned =
+                new IdempotentCommandExecutor(services(reading), services(reading), ledger, () -> true);
 
         assertThatThrownBy(() -> partitioned.execute(UUID.randomUUID(), () -> CLAIM, true))
                 .isInstanceOf(EngineException.NotCurrent.class);
@@ -356,9 +359,12 @@ assertThatThrownBy(() -> forwarder(members).invoke(CLAIM)).isInstanceOf(EngineEx
                         assertThat(decoded.details()).isEqualTo(rejection.details());
                     });
         }
-        Map<String, Object> values = Map.of("verdict", "grant", "amount", 12, "share", 0.5, "holders", List.of(Map.of("a", true)));
-ServiceCall complete = ServiceCallFixture.capture(UserTaskService.class, service -> service.complete(CLERK, "t", values));
-CommandCodec.Request request = CommandCodec.decodeRequest(CommandCodec.encode(UUID.randomUUID(), complete, TERM));
-assertThat(CommandCodec.decodeCall(request, services(tasks))).isEqualTo(complete);
+        Map<String, Object> values =
+                Map.of("verdict", "grant", "amount", 12, "share", 0.5, "holders", List.of(Map.of("a", true)));
+        ServiceCall complete =
+                ServiceCallFixture.capture(UserTaskService.class, service -> service.complete(CLERK, "t", values));
+        CommandCodec.Request request =
+                CommandCodec.decodeRequest(CommandCodec.encode(UUID.randomUUID(), complete, TERM));
+        assertThat(CommandCodec.decodeCall(request, services(tasks))).isEqualTo(complete);
     }
 }

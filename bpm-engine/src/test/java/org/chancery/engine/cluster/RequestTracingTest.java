@@ -1,7 +1,5 @@
 package org.chancery.engine.cluster;
 
-import org.chancery.engine.command.ServiceCall;
-import org.chancery.engine.UserTaskService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -18,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ErrandServiceFixture;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.UserTaskService;
+import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.ledger.AppendResult;
@@ -88,7 +88,8 @@ class RequestTracingTest {
     @Test
     void leaderUsesTheOriginalCallersTrace() {
         List<Optional<String>> seen = new ArrayList<>();
-        ServiceCall claim = ServiceCallFixture.capture(UserTaskService.class, tasks -> tasks.claim(new Actor("p-1", "amr", Set.of(), Set.of()), "t-1"));
+        ServiceCall claim = ServiceCallFixture.capture(
+                UserTaskService.class, tasks -> tasks.claim(new Actor("p-1", "amr", Set.of(), Set.of()), "t-1"));
         RequestTraceContext.start(TRACE, leaf -> {});
         byte[] traced = CommandCodec.encode(UUID.randomUUID(), claim, 1);
         RequestTraceContext.end();

@@ -143,7 +143,10 @@ class PublicServiceRuleTest {
     @Test
     void everyCaseCanEndAndBeFollowedUp() {
         assertThat(findings("", "start clock grant clerk review clerk")).containsExactly("p service.never-ends");
-        assertThat(check(new PublicServiceRule(List.of(), List.of("survey")), STEPS + flows("start clock grant end"), false))
+        assertThat(check(
+                        new PublicServiceRule(List.of(), List.of("survey")),
+                        STEPS + flows("start clock grant end"),
+                        false))
                 .containsExactly("p service.no-follow-up");
     }
 

@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.dom.BpmnDom;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ThirdPartyModels;
+import org.chancery.engine.model.dom.BpmnDom;
 import org.chancery.engine.model.lint.BpmnLinter;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;

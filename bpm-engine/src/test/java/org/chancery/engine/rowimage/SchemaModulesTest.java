@@ -61,7 +61,8 @@ class SchemaModulesTest {
     private static byte[] write(GatedSchema schema, String... tables) {
         List<RowImage> images = Stream.of(tables)
                 .map(name -> schema.find(name).orElseThrow())
-.map(table -> RowImage.delete(table, table.name().equals("CH_CONTACT") ? new Object[] {"key", "mail"} : new Object[] {"key"}))
+                .map(table -> RowImage.delete(
+                        table, table.name().equals("CH_CONTACT") ? new Object[] {"key", "mail"} : new Object[] {"key"}))
                 .toList();
         return new RowImageWriter(0).writeImages(images, schema).toBytes();
     }

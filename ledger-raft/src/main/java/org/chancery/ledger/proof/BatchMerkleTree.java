@@ -81,7 +81,10 @@ public final class BatchMerkleTree {
             }
         }
         return new ReadingReceiptText(
-                        new SaltedReading(reading, salt), position, path.reversed(), ReceiptContents.parseSideReceipt(entryReceipt))
+                        new SaltedReading(reading, salt),
+                        position,
+                        path.reversed(),
+                        ReceiptContents.parseSideReceipt(entryReceipt))
                 .render();
     }
 

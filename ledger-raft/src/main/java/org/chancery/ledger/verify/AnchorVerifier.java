@@ -47,8 +47,8 @@ public final class AnchorVerifier {
 
     /** Returns whether an anchor proves consistency with the previous one, or is a valid first anchor. */
     public static boolean isConsistent(SideLedgerAnchor anchor, Optional<SideLedgerAnchor> previous) {
-        return previous.map(last ->
-                        last.log().equals(anchor.log()) && MerkleProofVerifier.verifyConsistency(last.head(), anchor.head(), anchor.proof()))
+        return previous.map(last -> last.log().equals(anchor.log())
+                        && MerkleProofVerifier.verifyConsistency(last.head(), anchor.head(), anchor.proof()))
                 .orElse(anchor.proof().isEmpty());
     }
 }

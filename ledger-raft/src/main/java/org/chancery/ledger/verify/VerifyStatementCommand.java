@@ -161,7 +161,8 @@ final class VerifyStatementCommand {
         }
         return ModelElementNames.parse(
                         read(directory.resolve(request.model().get()), ConformanceStatementVerifier.MAX_FINDINGS_BYTES))
-                .orElseThrow(() -> new CannotVerifyException("error.model", request.model().get()));
+                .orElseThrow(() ->
+                        new CannotVerifyException("error.model", request.model().get()));
     }
 
     private static List<VerifierKey> loadKeys(Path directory, VerifyOptions request) throws CannotVerifyException {

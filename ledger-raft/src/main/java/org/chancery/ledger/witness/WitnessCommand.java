@@ -133,8 +133,7 @@ public final class WitnessCommand implements Callable<Integer> {
             for (URI address : options.logs) {
                 out.println(messages.format("following", address));
                 logs.put(
-                        new RemoteLogMonitor(
-                                witness, http, address, options.peers, checkerFactory, Clock.systemUTC()),
+                        new RemoteLogMonitor(witness, http, address, options.peers, checkerFactory, Clock.systemUTC()),
                         new WitnessStatusLogger(messages, out, err));
             }
             do {
@@ -232,8 +231,7 @@ public final class WitnessCommand implements Callable<Integer> {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            throw new StartupException(
-                    "error.read", file, e.getClass().getSimpleName());
+            throw new StartupException("error.read", file, e.getClass().getSimpleName());
         }
     }
 }

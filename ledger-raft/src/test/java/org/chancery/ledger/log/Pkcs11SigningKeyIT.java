@@ -179,7 +179,8 @@ class Pkcs11SigningKeyIT {
         LedgerNodeConfig inToken =
                 plain.withSigning(new SigningConfig(Set.of(), Optional.of(tokenConfig("log", pinFile))));
         LedgerNode.start(inFile).close();
-        assertThatThrownBy(() -> LedgerNode.start(inToken)).hasMessageContaining("keys rotate --algorithm p-256 --label");
+        assertThatThrownBy(() -> LedgerNode.start(inToken))
+                .hasMessageContaining("keys rotate --algorithm p-256 --label");
 
         LogKeyAdmin.Reason routine = new LogKeyAdmin.Reason.Routine();
         LogKeyAdmin.ChangeResult change = LogKeyAdmin.rotate(

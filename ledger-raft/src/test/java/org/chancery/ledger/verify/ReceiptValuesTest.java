@@ -101,7 +101,8 @@ class ReceiptValuesTest {
         LogStore store = log.store;
         long index = store.head().size();
         store.append(new java.util.UUID(8, index), 3, index, record.getBytes(StandardCharsets.UTF_8), new byte[] {1});
-        return ReceiptContents.withValues(ReceiptFactory.of(store, index, log.checkpoint(store.head().size())), disclosed);
+        return ReceiptContents.withValues(
+                ReceiptFactory.of(store, index, log.checkpoint(store.head().size())), disclosed);
     }
 
     private ReceiptVerdict verify(String text) {
@@ -109,7 +110,8 @@ class ReceiptValuesTest {
     }
 
     private ReceiptVerdict verifyWithValues(UnaryOperator<List<CommittedValue>> change) {
-        return verify(ReceiptContents.withValues(receipt, change.apply(new ArrayList<>(values))).text());
+        return verify(ReceiptContents.withValues(receipt, change.apply(new ArrayList<>(values)))
+                .text());
     }
 
     @Test

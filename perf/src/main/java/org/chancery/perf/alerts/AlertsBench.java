@@ -14,8 +14,8 @@ import org.chancery.engine.TextHash;
 import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
 import org.chancery.engine.conformance.DmnDecision;
 import org.chancery.perf.BenchArguments;
-import org.chancery.twin.alerting.AlertDryRun;
 import org.chancery.twin.CityEntity;
+import org.chancery.twin.alerting.AlertDryRun;
 import org.chancery.twin.simulation.SyntheticCity;
 
 /**

@@ -90,7 +90,8 @@ final class AlertLatencyProbe implements AutoCloseable {
 
     private void pollAlerts(Engine engine) {
         if (opened.size() < completed.size()) {
-            for (AlertService.Alert alert : engine.service(AlertService.class).listActive(CityServices.TWIN, Optional.empty())) {
+            for (AlertService.Alert alert :
+                    engine.service(AlertService.class).listActive(CityServices.TWIN, Optional.empty())) {
                 alerts.put(alert.id(), alert.subject());
                 raised.putIfAbsent(alert.subject(), Instant.now());
                 alert.caseNumber().ifPresent(number -> opened.putIfAbsent(alert.subject(), Instant.now()));

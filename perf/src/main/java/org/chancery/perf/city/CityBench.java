@@ -1,7 +1,5 @@
 package org.chancery.perf.city;
 
-import org.chancery.twin.SimulationSetup;
-import org.chancery.engine.CityCaseService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.AlertService.Alert;
 import org.chancery.engine.CaseService;
+import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.Effect;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.perf.BenchArguments;
@@ -26,11 +25,12 @@ import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.FaultInjection;
+import org.chancery.twin.SimulationSetup;
+import org.chancery.twin.TrafficForecastService;
 import org.chancery.twin.simulation.SimulatedCity;
 import org.chancery.twin.simulation.SimulatedCity.Trip;
 import org.chancery.twin.simulation.SimulatedCity.TripType;
 import org.chancery.twin.simulation.SyntheticCity;
-import org.chancery.twin.TrafficForecastService;
 
 /**
  * {@code bench city [SEEDS [FIRST]]}: measures the closed control loop on SUMO. Each seed runs three times: congested
@@ -144,9 +144,10 @@ public final class CityBench {
         long confirmed = finalStages.stream()
                 .filter(command -> command.stage() == DeviceCommand.Stage.CONFIRMED)
                 .count();
-        Optional<Effect> effect = scenario.engine().service(CityCaseService.class).effects(CaseService.MAX_RESULTS).stream()
-                .filter(published -> published.caseNumber().equals(number))
-                .findFirst();
+        Optional<Effect> effect =
+                scenario.engine().service(CityCaseService.class).effects(CaseService.MAX_RESULTS).stream()
+                        .filter(published -> published.caseNumber().equals(number))
+                        .findFirst();
         List<ConformanceFinding> findings = scenario.conformanceFindings();
         System.out.printf(
                 "  alert after %d s, first order confirmed after %s s; %d of %d orders read back (%s)%n",

@@ -1,8 +1,5 @@
 package org.chancery.perf.city;
 
-import org.chancery.twin.SimulationSetup;
-import org.chancery.engine.AlertService;
-import org.chancery.engine.CityCaseService;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +14,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
+import org.chancery.engine.AlertService;
 import org.chancery.engine.AlertService.Alert;
+import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.CityCase;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
@@ -28,10 +27,11 @@ import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.processes.city.CityServiceBundles;
 import org.chancery.rules.LegalClock;
-import org.chancery.twin.simulation.SimulatedCity;
+import org.chancery.twin.SimulationSetup;
 import org.chancery.twin.TwinConfig;
-import org.chancery.twin.node.TwinNode;
 import org.chancery.twin.TwinReadModel;
+import org.chancery.twin.node.TwinNode;
+import org.chancery.twin.simulation.SimulatedCity;
 
 /**
  * A simulated city controlled only by the rules and cases of a full node: three voters, engine, twin, and MQTT over
@@ -101,7 +101,9 @@ final class ClosedLoopRun implements AutoCloseable {
     }
 
     private void refresh() {
-        engine.service(AlertService.class).listActive(AUDITOR, Optional.empty()).forEach(alert -> alerts.put(alert.id(), alert));
+        engine.service(AlertService.class)
+                .listActive(AUDITOR, Optional.empty())
+                .forEach(alert -> alerts.put(alert.id(), alert));
         cases = engine.service(CityCaseService.class).cases(AUDITOR, Optional.empty());
     }
 

@@ -21,9 +21,9 @@ import org.chancery.perf.faults.ChildJvms;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestService;
-import org.chancery.twin.simulation.SyntheticCity;
 import org.chancery.twin.TwinEvent;
 import org.chancery.twin.node.TwinNode;
+import org.chancery.twin.simulation.SyntheticCity;
 
 /**
  * {@code bench ingest [RATE [SECONDS]]}: the whole application, with three voters, ingests readings from 10,000 devices

@@ -1,6 +1,5 @@
 package org.chancery.perf.gate;
 
-import org.chancery.engine.DraftService;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -20,6 +19,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.DecisionReevaluation;
+import org.chancery.engine.DraftService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;

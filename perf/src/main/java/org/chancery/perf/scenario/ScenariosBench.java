@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.MachineInfo;
@@ -44,7 +44,7 @@ public final class ScenariosBench {
                 "engine-1",
                 new EngineConfig.Database.Memory(),
                 Clock.systemUTC(),
-                List.of( registration),
+                List.of(registration),
                 BusinessRegistrationChecks.all(Clock.systemUTC(), legalClock),
                 true);
         Path directory = Files.createTempDirectory("chancery-scenarios");

@@ -89,6 +89,8 @@ public class ModelDiffPropertyTest {
     }
 
     /** Returns the models to mutate. A feature that ships its own overrides this. */
-protected ModelFiles shipped() { return ModelFiles.read(BusinessRegistrationBundle.bundle(TestCalendar.legalClock()).resources());
+    protected ModelFiles shipped() {
+        return ModelFiles.read(
+                BusinessRegistrationBundle.bundle(TestCalendar.legalClock()).resources());
     }
 }

@@ -1,6 +1,5 @@
 package org.chancery.processes.est;
 
-import org.chancery.engine.DraftService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -12,6 +11,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.DecisionReevaluation;
+import org.chancery.engine.DraftService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;

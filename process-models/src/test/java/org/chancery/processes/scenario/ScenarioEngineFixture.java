@@ -1,21 +1,15 @@
 package org.chancery.processes.scenario;
 
-import org.chancery.engine.ModelFiles;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.stream.Stream;
-import org.chancery.engine.ScenarioService;
-import org.chancery.engine.cases.UngatedEngineFixture;
-import java.util.Arrays;
-import org.chancery.engine.command.ServiceProxies;
-import org.chancery.engine.command.ServiceCall;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.AuditReport;
@@ -30,12 +25,17 @@ import org.chancery.engine.BusinessCalendar;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.FieldValidator;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.NotificationService;
+import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.UserTaskService;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.command.ServiceCall;
+import org.chancery.engine.command.ServiceProxies;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.scenario.ScenarioActors;
 import org.chancery.engine.scenario.ScenarioCase;
 import org.chancery.engine.scenario.ScenarioDriver;
@@ -126,13 +126,17 @@ public final class ScenarioEngineFixture implements AutoCloseable {
                 retry::run));
     }
 
-private Object intercept(ServiceCall call) {
-Object[] arguments = call.arguments().toArray();
-Supplier<Object> target = () -> new ServiceCall(call.service(), call.method(), Arrays.asList(arguments)).invokeOn(engine.service(call.service()));
-if (call.service() == CaseService.class) { return interceptCaseCall(call.method().getName(), arguments, target); }
-return call.service() == UserTaskService.class ? interceptTaskCall(call.method().getName(), arguments, target) : retry.call(target);
-}
-
+    private Object intercept(ServiceCall call) {
+        Object[] arguments = call.arguments().toArray();
+        Supplier<Object> target = () -> new ServiceCall(call.service(), call.method(), Arrays.asList(arguments))
+                .invokeOn(engine.service(call.service()));
+        if (call.service() == CaseService.class) {
+            return interceptCaseCall(call.method().getName(), arguments, target);
+        }
+        return call.service() == UserTaskService.class
+                ? interceptTaskCall(call.method().getName(), arguments, target)
+                : retry.call(target);
+    }
 
     private Object interceptCaseCall(String method, Object[] arguments, Supplier<Object> target) {
         if (method.equals("start")) {
@@ -178,7 +182,7 @@ return call.service() == UserTaskService.class ? interceptTaskCall(call.method()
                 .toList();
     }
 
-/** Runs the scenarios of a service in the current Maven module as an analyst would, and asserts that all pass. */
+    /** Runs the scenarios of a service in the current Maven module as an analyst would, and asserts that all pass. */
     public static ScenarioService.Report runShipped(Engine engine, ServiceBundle service) throws IOException {
         try (Stream<Path> listing =
                 Files.list(Path.of("src/main/resources/org/chancery/processes", service.name(), "scenarios"))) {
@@ -194,7 +198,6 @@ return call.service() == UserTaskService.class ? interceptTaskCall(call.method()
                         result -> assertThat(result.failure()).as(result.file()).isEmpty());
         return report;
     }
-
 
     /** Returns the default business registration application used by scenarios. */
     public static Map<String, Object> defaultApplication() {
@@ -213,9 +216,11 @@ return call.service() == UserTaskService.class ? interceptTaskCall(call.method()
                 .isEmpty();
     }
 
-/** Continues the current scenario with these lines. */
-public void continueWith(String lines) { assertThat(new ScenarioInterpreter(driver, bundle.name(), Optional.empty()).run(new ScenarioScript(lines))).isEmpty(); }
-
+    /** Continues the current scenario with these lines. */
+    public void continueWith(String lines) {
+        assertThat(new ScenarioInterpreter(driver, bundle.name(), Optional.empty()).run(new ScenarioScript(lines)))
+                .isEmpty();
+    }
 
     public void setTime(Instant now) {
         driver.setTime(now);

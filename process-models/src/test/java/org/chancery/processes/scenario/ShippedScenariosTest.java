@@ -11,7 +11,6 @@ import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService;
@@ -19,6 +18,7 @@ import org.chancery.engine.ScenarioService.Part;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.processes.city.CityServiceBundles;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.processes.est.BusinessRegistrationChecks;
@@ -45,7 +45,7 @@ class ShippedScenariosTest {
                 "engine-1",
                 new EngineConfig.Database.Memory(),
                 clock,
-                List.of( REGISTRATION_SERVICE),
+                List.of(REGISTRATION_SERVICE),
                 BusinessRegistrationChecks.all(clock, LEGAL),
                 false);
         engine = EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
@@ -96,8 +96,8 @@ class ShippedScenariosTest {
                 amr extends the deadline
                 due by law 2026-12-02 close
                 """));
-        ScenarioService.Report report =
-                engine.service(ScenarioService.class).run(ANALYST, files, Set.of("own.scenario"), (result, left) -> true);
+        ScenarioService.Report report = engine.service(ScenarioService.class)
+                .run(ANALYST, files, Set.of("own.scenario"), (result, left) -> true);
         assertThat(report.results().getFirst().failure()).isEmpty();
     }
 }

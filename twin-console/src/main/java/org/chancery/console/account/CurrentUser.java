@@ -41,8 +41,6 @@ public final class CurrentUser implements UserDetails {
         return loginMethod;
     }
 
-    
-
     public UserAccount account() {
         return account;
     }

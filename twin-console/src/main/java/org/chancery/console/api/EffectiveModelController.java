@@ -1,15 +1,15 @@
 package org.chancery.console.api;
 
-import org.chancery.engine.ReleaseService;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.console.shell.QueryTimeParser;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.QueryTimeParser;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ReleaseService;
 import org.chancery.engine.ReleaseService.Proof;
 import org.chancery.engine.ReleaseService.PublicRelease;
 import org.chancery.ledger.Receipt;

@@ -1,11 +1,11 @@
 package org.chancery.console.backtest;
 
-import org.chancery.engine.BacktestService;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import org.chancery.console.reports.CsvBuilder;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.reports.CsvBuilder;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.engine.BacktestService;
 import org.chancery.engine.BacktestService.CaseResult;
 import org.chancery.engine.BacktestService.Difference;
 import org.chancery.engine.BacktestService.Uncertainty;

@@ -59,7 +59,8 @@ class CaseStatusPanel extends Div {
             add(InterventionHistory.interventionLink(view.summary().number()));
         }
         for (UserTaskService.Task task : userTasks) {
-            Anchor link = new Anchor("inbox?task=" + task.id(),
+            Anchor link = new Anchor(
+                    "inbox?task=" + task.id(),
                     getTranslation(
                             "case.todo", texts.elementName(task.definitionId(), task.element(), task.name(), locale)));
             link.addClassNames("action", "primary");

@@ -1,7 +1,5 @@
 package org.chancery.console.cases;
 
-import org.chancery.engine.EngineModule;
-import org.chancery.engine.EngineModules;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Collection;
@@ -16,6 +14,8 @@ import java.util.stream.Stream;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.CaseService;
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
 
 /**
  * Formats a case step as text.
@@ -69,7 +69,10 @@ record CaseStepFormatter(
             case "started" -> elements.isStartVisible(step.element());
             case "completed", "passed" -> elements.isEndVisible(step.element());
             case "cancelled" -> elements.isCancellationVisible(step.element());
-            default -> InterventionFormatter.isIntervention(step) || BUSINESS_TRANSITIONS.contains(step.transition()) || EngineModules.collect(EngineModule::caseEventTypes).contains(step.transition());
+            default ->
+                InterventionFormatter.isIntervention(step)
+                        || BUSINESS_TRANSITIONS.contains(step.transition())
+                        || EngineModules.collect(EngineModule::caseEventTypes).contains(step.transition());
         };
     }
 

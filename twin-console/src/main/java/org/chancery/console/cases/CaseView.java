@@ -1,6 +1,5 @@
 package org.chancery.console.cases;
 
-import org.chancery.console.shell.ConsoleModule;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -13,14 +12,15 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.PermitAll;
 import java.util.List;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.city.CaseEvidenceController;
 import org.chancery.console.city.CaseEvidencePanel;
 import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.erasures.ApplicantErasurePanel;
 import org.chancery.console.erasures.ErasureFormatter;
-import org.chancery.console.account.CurrentUser;
-import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
@@ -92,7 +92,8 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
             SlaPanelFactory slaPanels,
             DocumentPanelFactory documentPanels,
             CaseEvidenceController evidencePanels,
-            UiChangeBroadcaster live, List<ConsoleModule> modules) {
+            UiChangeBroadcaster live,
+            List<ConsoleModule> modules) {
         super("case.title");
         this.engine = engine;
         this.texts = texts;
@@ -107,7 +108,8 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         this.documentPanels = documentPanels;
         this.certificationPanel = new CertificationPanel(time);
         this.certificationSection = new Section(certificationPanel);
-        this.modulePanels = modules.stream().flatMap(module -> module.casePanels().stream()).toList();
+        this.modulePanels =
+                modules.stream().flatMap(module -> module.casePanels().stream()).toList();
         this.evidence = evidencePanels.panel(H2::new);
         this.erasurePanel = new ApplicantErasurePanel(engine, errors, erasures);
         addClassNames("wide", "case-page");
@@ -119,19 +121,9 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         where.addClassName("where");
         Div below = new Div(fields, history);
         below.addClassName("below");
-        add(
-                back,
-                historyBanner,
-                header,
-                clock);
-modulePanels.forEach(panel -> getElement().appendChild(panel.getElement()));
-add(
-                where,
-                evidence,
-                certificationSection,
-                documents,
-                below,
-                erasurePanel);
+        add(back, historyBanner, header, clock);
+        modulePanels.forEach(panel -> getElement().appendChild(panel.getElement()));
+        add(where, evidence, certificationSection, documents, below, erasurePanel);
         live.subscribe(this, this::refresh);
     }
 

@@ -2,8 +2,8 @@ package org.chancery.console.cases;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import org.chancery.console.api.LogKeyFile;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.api.LogKeyFile;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;

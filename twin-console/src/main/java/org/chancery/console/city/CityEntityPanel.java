@@ -1,6 +1,5 @@
 package org.chancery.console.city;
 
-import org.chancery.engine.CityCaseService;
 import static org.chancery.console.city.CityViewModel.hint;
 
 import com.vaadin.flow.component.Component;
@@ -19,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.city.CityViewLocation.Param;
 import org.chancery.console.shell.KeyValueList;
+import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.CityCase;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.EntityAttribute;
@@ -106,7 +106,11 @@ class CityEntityPanel extends CityDetailPanel {
     private Div accessLog(CityViewModel view, MapFeature feature) {
         CityFormatter formatter = view.formatter();
         List<Div> lines =
-                context.engine().service(CityCaseService.class).accesses(context.actor(), feature.id(), MAX_ACCESSES).stream()
+                context
+                        .engine()
+                        .service(CityCaseService.class)
+                        .accesses(context.actor(), feature.id(), MAX_ACCESSES)
+                        .stream()
                         .filter(access -> view.situation().hasOccurred(access.at()))
                         .map(access -> CityViewModel.box(
                                 "city-step",

@@ -1,7 +1,5 @@
 package org.chancery.console.city;
 
-import org.chancery.engine.AlertService;
-import org.chancery.engine.CityCaseService;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.util.List;
@@ -13,7 +11,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.Actor;
+import org.chancery.engine.AlertService;
 import org.chancery.engine.AlertService.Alert;
+import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.CityCase;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
@@ -55,9 +55,11 @@ class MapLayerController {
         CityMapSnapshot snapshot = snapshots.get(actor, time);
         Stream<Map<String, Object>> features;
         if (name.equals(ALERTS)) {
-            features = engine.service(AlertService.class).listActive(actor, time).stream().map(alert -> toFeature(alert, snapshot));
+            features = engine.service(AlertService.class).listActive(actor, time).stream()
+                    .map(alert -> toFeature(alert, snapshot));
         } else if (name.equals(MapLayer.CASES.key())) {
-            features = engine.service(CityCaseService.class).cases(actor, time).stream().map(open -> toFeature(open, snapshot));
+            features = engine.service(CityCaseService.class).cases(actor, time).stream()
+                    .map(open -> toFeature(open, snapshot));
         } else {
             MapLayer layer = MapLayer.fromKey(name).orElseThrow(() -> new EngineException.NotFound("layer", name));
             features = snapshot.inLayer(layer)

@@ -1,6 +1,5 @@
 package org.chancery.console.devices;
 
-import org.chancery.engine.CityServices;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -19,6 +18,7 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.Actor;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.DeviceService.Device;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;

@@ -1,12 +1,12 @@
 package org.chancery.console.erasures;
 
-import org.chancery.engine.HouseholdService;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BiFunction;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.HouseholdService;
 import org.chancery.ledger.Receipt;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;

@@ -1,6 +1,5 @@
 package org.chancery.console.form;
 
-import org.chancery.console.shell.UnsentInputStorage;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Tag;
 import com.vaadin.flow.component.UI;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.chancery.console.shell.BundledScripts;
+import org.chancery.console.shell.UnsentInputStorage;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

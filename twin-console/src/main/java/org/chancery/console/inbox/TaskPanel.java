@@ -8,11 +8,11 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.RouterLink;
 import java.util.Map;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.form.CaseForm;
 import org.chancery.console.form.FormPanel;
 import org.chancery.console.form.TaskDraftControl;
-import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.OrganisationService;
@@ -93,8 +93,7 @@ class TaskPanel extends Div {
             form.show(detail.form(), detail.values(), texts, true);
             return form;
         }
-        TaskDraftControl draft =
-                new TaskDraftControl(context.engine.documents(), context.errors, context.time, detail);
+        TaskDraftControl draft = new TaskDraftControl(context.engine.documents(), context.errors, context.time, detail);
         FormPanel form = new FormPanel(
                 context.errors,
                 detail.form(),

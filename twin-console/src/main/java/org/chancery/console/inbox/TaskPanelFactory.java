@@ -1,17 +1,17 @@
 package org.chancery.console.inbox;
 
-import java.util.List;
-import org.chancery.console.shell.ConsoleModule;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
+import java.util.List;
 import java.util.Locale;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.cases.CaseProgressPanel;
 import org.chancery.console.city.CaseEvidenceController;
 import org.chancery.console.city.CaseEvidencePanel;
 import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.organisation.OrganisationViewContext;
-import org.chancery.console.account.CurrentUser;
-import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
@@ -34,7 +34,7 @@ public final class TaskPanelFactory {
     private final UiChangeBroadcaster live;
     private final DisplayNameResolver people;
     private final MessageBundles messages;
-private final List<ConsoleModule> modules;
+    private final List<ConsoleModule> modules;
 
     public TaskPanelFactory(
             Engine engine,
@@ -46,8 +46,9 @@ private final List<ConsoleModule> modules;
             DocumentPanelFactory documentPanels,
             CaseEvidenceController evidencePanels,
             SlaPanelFactory slaPanels,
-            UiChangeBroadcaster live, List<ConsoleModule> modules) {
-this.modules = modules;
+            UiChangeBroadcaster live,
+            List<ConsoleModule> modules) {
+        this.modules = modules;
         this.slaPanels = slaPanels;
         this.engine = engine;
         this.texts = texts;
@@ -77,8 +78,7 @@ this.modules = modules;
             modules.forEach(module -> sidebar.add(module.taskPanels(task.caseNumber())));
             CaseEvidencePanel evidence = evidencePanels.panel(H3::new);
             evidence.show(task.caseNumber());
-            sidebar.add(
-                    evidence, progress, documentPanels.create(task.caseNumber(), H3::new), progress.history());
+            sidebar.add(evidence, progress, documentPanels.create(task.caseNumber(), H3::new), progress.history());
         }
         return sidebar;
     }

@@ -196,7 +196,8 @@ public final class MailChannel implements NotificationChannel {
                 sendMessage(mail, mail.getAllRecipients());
                 return Outcome.SENT;
             } catch (MessagingException | RuntimeException e) {
-                return classifyFailure(NestedExceptionUtils.getMostSpecificCause(e).getClass().getSimpleName());
+                return classifyFailure(
+                        NestedExceptionUtils.getMostSpecificCause(e).getClass().getSimpleName());
             } finally {
                 try {
                     close();

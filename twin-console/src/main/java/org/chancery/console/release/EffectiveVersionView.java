@@ -1,7 +1,5 @@
 package org.chancery.console.release;
 
-import org.chancery.console.workbench.ReleaseFormatter;
-import org.chancery.console.shell.QueryTimeParser;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -33,6 +31,8 @@ import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.QueryTimeParser;
+import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;

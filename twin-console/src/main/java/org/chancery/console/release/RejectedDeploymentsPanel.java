@@ -1,6 +1,5 @@
 package org.chancery.console.release;
 
-import org.chancery.console.workbench.ReleaseFormatter;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
@@ -8,6 +7,7 @@ import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ReleaseService.DeniedAttempt;

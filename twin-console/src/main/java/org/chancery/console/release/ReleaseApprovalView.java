@@ -1,6 +1,5 @@
 package org.chancery.console.release;
 
-import org.chancery.console.workbench.ReleaseFormatter;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -16,6 +15,7 @@ import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
+import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.EngineException;

@@ -1,6 +1,5 @@
 package org.chancery.console.release;
 
-import org.chancery.console.workbench.ReleaseFormatter;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -16,6 +15,7 @@ import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.workbench.DraftSession;
+import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelRevisionRef;

@@ -1,6 +1,5 @@
 package org.chancery.console.release;
 
-import org.chancery.console.workbench.ReleaseFormatter;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Div;
@@ -23,6 +22,7 @@ import java.util.stream.Stream;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.workbench.DraftSession;
+import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ReleaseService.Blocker;

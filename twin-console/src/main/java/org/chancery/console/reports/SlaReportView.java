@@ -1,6 +1,5 @@
 package org.chancery.console.reports;
 
-import org.chancery.engine.StatisticsService;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.html.Div;
@@ -24,6 +23,7 @@ import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.StatisticsService;
 import org.chancery.engine.StatisticsService.ClosedCases;
 import org.chancery.engine.StatisticsService.OpenCases;
 import org.chancery.engine.StatisticsService.Period;

@@ -1,6 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.CurrentUser;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -11,6 +10,7 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.server.VaadinSession;
 import java.util.List;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.security.LoginSessionRegistry.ActiveLogin;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;

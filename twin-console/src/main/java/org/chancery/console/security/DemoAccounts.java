@@ -1,12 +1,12 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.UserAccount;
 import org.chancery.engine.Actor.Role;
 import org.springframework.security.crypto.password.PasswordEncoder;
 

@@ -1,8 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.LoginService;
-import org.chancery.console.account.UserAccount;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -13,8 +10,11 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.UserAccount;
 import org.chancery.console.security.LoginProperties.Grant;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.LoginService;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -124,9 +124,10 @@ final class FederatedAccounts {
         return account.passwordHash().startsWith(STAMP_PREFIX);
     }
 
-/** Returns whether the user exists only at an identity provider. */
-static boolean isFederated(CurrentUser user) { return user.loginMethod() == LoginService.AuthMethod.PROVIDER && isFederated(user.account()); }
-
+    /** Returns whether the user exists only at an identity provider. */
+    static boolean isFederated(CurrentUser user) {
+        return user.loginMethod() == LoginService.AuthMethod.PROVIDER && isFederated(user.account());
+    }
 
     /** Returns whether the account was created under the current provider settings. */
     boolean isCurrent(UserAccount account) {

@@ -1,10 +1,10 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.UserAccount;
 import org.chancery.engine.Actor;
 
 /**

@@ -1,9 +1,9 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.AccountStore;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import org.chancery.console.account.AccountStore;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
@@ -45,8 +45,7 @@ class LoginConfiguration {
     private static void record(LoginService.Report report, Engine engine) {
         engine.logins().record(report);
         if (!report.federatedAccounts().isEmpty()) {
-            engine
-                    .organisation()
+            engine.organisation()
                     .enrol(report.federatedAccounts().stream()
                             .map(federated -> FederatedAccounts.fromJson(federated.account())
                                     .actor())

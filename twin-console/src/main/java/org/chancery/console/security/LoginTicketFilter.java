@@ -1,7 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.UserAccount;
-import org.chancery.console.account.CurrentUser;
 import com.vaadin.flow.shared.ApplicationConstants;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -13,6 +11,8 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.UserAccount;
 import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.PasskeyUse;
 import org.springframework.http.HttpHeaders;

@@ -1,6 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.shell.ConsoleModule;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -22,11 +21,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.chancery.console.shell.UnsentInputStorage;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.PublicLayout;
+import org.chancery.console.shell.UnsentInputStorage;
 import org.chancery.engine.Actor.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
@@ -52,7 +52,8 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         NO_GRANT
     }
 
-    public LoginView(Environment environment, LoginProperties settings, PasskeyService passkeys, List<ConsoleModule> modules) {
+    public LoginView(
+            Environment environment, LoginProperties settings, PasskeyService passkeys, List<ConsoleModule> modules) {
         super("login.title");
         this.passkeys = passkeys;
         addClassName("login");
@@ -63,7 +64,9 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         Paragraph check = new Paragraph(new Anchor("verify", t("login.verify")));
         check.addClassName("hint");
         add(check);
-modules.stream().flatMap(module -> module.publicLinks().stream()).forEach(link -> add(new Paragraph(new Anchor(link.path(), t(link.key())))));
+        modules.stream()
+                .flatMap(module -> module.publicLinks().stream())
+                .forEach(link -> add(new Paragraph(new Anchor(link.path(), t(link.key())))));
         if (environment.getProperty("chancery.city.enabled", Boolean.class, false)) {
             add(new Paragraph(new Anchor("city/effects", t("effects.title"))));
         }

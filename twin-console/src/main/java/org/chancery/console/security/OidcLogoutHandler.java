@@ -1,12 +1,12 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.CurrentUser;
 import com.vaadin.flow.spring.security.UidlRedirectStrategy;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.LoginService.AuthMethod;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;

@@ -1,7 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.UserAccount;
-import org.chancery.console.account.CurrentUser;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -10,6 +8,8 @@ import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.UserAccount;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService.AuthMethod;
 import org.chancery.engine.LoginService.Outcome;

@@ -1,8 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.DisplayNameResolver;
-import org.chancery.console.account.UserAccount;
-import org.chancery.console.account.CurrentUser;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
@@ -13,6 +10,9 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.server.VaadinServletRequest;
 import java.util.List;
 import java.util.function.Supplier;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.account.UserAccount;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;

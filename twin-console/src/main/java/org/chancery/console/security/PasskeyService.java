@@ -1,12 +1,12 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.UserAccount;
 import org.chancery.console.security.LoginSessionRegistry.ActiveLogin;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;

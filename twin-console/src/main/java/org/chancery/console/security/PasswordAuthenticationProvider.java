@@ -1,12 +1,12 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
-import org.chancery.console.account.CurrentUser;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.UserAccount;
 import org.springframework.security.authentication.AuthenticationProvider;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.authentication.LockedException;

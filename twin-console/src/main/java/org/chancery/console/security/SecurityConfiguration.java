@@ -1,7 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.CurrentUser;
 import com.vaadin.flow.spring.security.VaadinSecurityConfigurer;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -12,6 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.Engine;
 import org.chancery.engine.LoginService.AuthMethod;

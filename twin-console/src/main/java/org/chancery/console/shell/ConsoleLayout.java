@@ -1,8 +1,5 @@
 package org.chancery.console.shell;
 
-import java.util.List;
-import org.chancery.engine.NotificationService;
-import org.chancery.engine.CityServices;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.applayout.AppLayout;
 import com.vaadin.flow.component.applayout.DrawerToggle;
@@ -14,11 +11,14 @@ import com.vaadin.flow.router.Layout;
 import com.vaadin.flow.spring.security.AuthenticationContext;
 import jakarta.annotation.security.PermitAll;
 import java.time.Clock;
+import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.account.UserAccount;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
+import org.chancery.engine.NotificationService;
 import org.chancery.engine.ShardRegistry;
 
 /** The console's layout: the header, role-based navigation and the ledger's write status. */
@@ -29,7 +29,12 @@ public class ConsoleLayout extends AppLayout {
     private final transient AuthenticationContext session;
 
     public ConsoleLayout(
-            AuthenticationContext session, Engine engine, ShardRegistry shards, UiChangeBroadcaster live, Clock clock, List<ConsoleModule> modules) {
+            AuthenticationContext session,
+            Engine engine,
+            ShardRegistry shards,
+            UiChangeBroadcaster live,
+            Clock clock,
+            List<ConsoleModule> modules) {
         this.session = session;
         UserAccount account = CurrentUser.get().account();
         setPrimarySection(Section.NAVBAR);
@@ -57,8 +62,7 @@ public class ConsoleLayout extends AppLayout {
                                 engine.service(NotificationService.class)::unreadCount, "notices.unread", live))
                 .withBadge(
                         "mentions",
-                        () -> new UnreadCountBadge(
-                                engine.documents()::unreadMentions, "papers.mentions.unread", live));
+                        () -> new UnreadCountBadge(engine.documents()::unreadMentions, "papers.mentions.unread", live));
         addToDrawer(userInfo(account), navigation, help.openButton());
     }
 

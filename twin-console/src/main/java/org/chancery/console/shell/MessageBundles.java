@@ -1,7 +1,5 @@
 package org.chancery.console.shell;
 
-import java.util.stream.Stream;
-import org.chancery.engine.EngineModules;
 import com.vaadin.flow.i18n.I18NProvider;
 import java.text.MessageFormat;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Locale;
 import java.util.MissingResourceException;
 import java.util.Optional;
 import java.util.ResourceBundle;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineModules;
 
 /** The message bundles of the console, the engine and the services, in Chinese and English. */
 public final class MessageBundles implements I18NProvider {
@@ -26,9 +26,11 @@ public final class MessageBundles implements I18NProvider {
         this.bundles = List.copyOf(bundles);
     }
 
-/** Returns the base names of the bundles of the console, the engine and the installed modules. */
-public static List<String> installed() { return Stream.concat(Stream.of("org.chancery.console.messages"), EngineModules.messageBundles().stream()).toList(); }
-
+    /** Returns the base names of the bundles of the console, the engine and the installed modules. */
+    public static List<String> installed() {
+        return Stream.concat(Stream.of("org.chancery.console.messages"), EngineModules.messageBundles().stream())
+                .toList();
+    }
 
     @Override
     public List<Locale> getProvidedLocales() {

@@ -1,7 +1,8 @@
 package org.chancery.console.shell;
 
-import org.chancery.engine.Actor;
 import java.util.Set;
+import org.chancery.engine.Actor;
+
 /**
  * An entry of the console's menu.
  *

@@ -1,7 +1,5 @@
 package org.chancery.console.shell;
 
-import java.util.stream.Stream;
-import org.chancery.console.shell.NavigationItem.Group;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Actor.Role.ANALYST;
 import static org.chancery.engine.Actor.Role.APPLICANT;
@@ -28,6 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.chancery.console.shell.NavigationItem.Group;
 import org.chancery.engine.Actor.Role;
 
 /** The grouped menu of pages for the user's roles. It is not access control: each view checks its own roles. */

@@ -1,6 +1,5 @@
 package org.chancery.console.workbench;
 
-import org.chancery.engine.DraftService;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.engine.DraftService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;

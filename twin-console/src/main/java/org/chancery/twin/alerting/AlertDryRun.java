@@ -1,9 +1,5 @@
 package org.chancery.twin.alerting;
 
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.SensorReading;
-import org.chancery.twin.IngestFault;
-import org.chancery.twin.CityEntity;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -12,6 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.chancery.engine.CityCaseService;
+import org.chancery.twin.CityEntity;
+import org.chancery.twin.IngestFault;
+import org.chancery.twin.SensorReading;
+import org.chancery.twin.TwinEvent;
 import org.chancery.twin.quality.ReadingQualityAssessor;
 
 /**

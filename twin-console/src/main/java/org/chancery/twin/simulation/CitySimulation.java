@@ -1,6 +1,5 @@
 package org.chancery.twin.simulation;
 
-import org.chancery.twin.SimulationSetup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -16,9 +15,10 @@ import java.util.function.Function;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.DeviceUplink.Report;
 import org.chancery.twin.FaultInjection;
-import org.chancery.twin.simulation.SimulatedCity.Trip;
+import org.chancery.twin.SimulationSetup;
 import org.chancery.twin.TrafficForecastService;
 import org.chancery.twin.TwinConfig;
+import org.chancery.twin.simulation.SimulatedCity.Trip;
 
 /**
  * One simulated city. Its {@link DeviceSimulator} starts with the first step, and restarts with the next if SUMO fails.

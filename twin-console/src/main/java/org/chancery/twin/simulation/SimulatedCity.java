@@ -1,18 +1,18 @@
 package org.chancery.twin.simulation;
 
-import org.chancery.twin.SimulationSetup;
-import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.TwinJournal;
-import org.chancery.twin.TwinConfig;
-import org.chancery.twin.TrafficForecastService;
-import org.chancery.twin.IngestService;
-import org.chancery.twin.FaultInjection;
-import org.chancery.twin.DeviceUplink;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.twin.DeviceUplink;
+import org.chancery.twin.FaultInjection;
+import org.chancery.twin.IngestService;
+import org.chancery.twin.SimulationSetup;
+import org.chancery.twin.TrafficForecastService;
+import org.chancery.twin.TwinConfig;
+import org.chancery.twin.TwinJournal;
+import org.chancery.twin.TwinReadModel;
 
 /**
  * A running simulation of the {@link SyntheticCity} (ADR 0051). On the journal's leader, its devices report and receive
@@ -68,7 +68,11 @@ public final class SimulatedCity implements TrafficForecastService, AutoCloseabl
     }
 
     public static SimulatedCity start(
-            SimulationSetup setup, TwinConfig config, TwinJournal journal, TwinReadModel readModel, IngestService ingest) {
+            SimulationSetup setup,
+            TwinConfig config,
+            TwinJournal journal,
+            TwinReadModel readModel,
+            IngestService ingest) {
         CitySimulation simulation = CitySimulation.of(setup, config);
         return new SimulatedCity(
                 simulation, Optional.of(SimulationRunner.start(simulation, journal, readModel, ingest)));

@@ -1,8 +1,8 @@
 package org.chancery.twin.simulation;
 
-import org.chancery.twin.CityVocabulary;
-import org.chancery.twin.CityEntity;
 import java.util.List;
+import org.chancery.twin.CityEntity;
+import org.chancery.twin.CityVocabulary;
 
 /** A fictional city near 113° E 28° N with five districts, 25 signals and one corridor. Does not need SUMO. */
 public final class SyntheticCity {

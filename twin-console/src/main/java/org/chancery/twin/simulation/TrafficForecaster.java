@@ -17,10 +17,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.chancery.twin.simulation.SimulatedCity.Trip;
-import org.chancery.twin.simulation.SimulatedCity.TripType;
 import org.chancery.twin.TrafficForecastService.Outcome;
 import org.chancery.twin.TrafficForecastService.Plan;
+import org.chancery.twin.simulation.SimulatedCity.Trip;
+import org.chancery.twin.simulation.SimulatedCity.TripType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

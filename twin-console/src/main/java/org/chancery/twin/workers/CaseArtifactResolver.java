@@ -1,11 +1,11 @@
 package org.chancery.twin.workers;
 
-import org.chancery.engine.CityCaseService;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
+import org.chancery.engine.CityCaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.TextHash;
 import org.chancery.twin.AlertEvidence;

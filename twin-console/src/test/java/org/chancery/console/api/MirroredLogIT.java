@@ -128,7 +128,9 @@ class MirroredLogIT {
         web.registerBean(
                 PublicLogController.class,
                 () -> new PublicLogController(
-                        engine, FakeShardRegistry.only(engine), new LogKeyFile(temp.resolve("data/log.vkey"), LogKeyAdmin::history)));
+                        engine,
+                        FakeShardRegistry.only(engine),
+                        new LogKeyFile(temp.resolve("data/log.vkey"), LogKeyAdmin::history)));
         tomcat = new Tomcat();
         tomcat.setBaseDir(temp.resolve("tomcat").toString());
         tomcat.setPort(0);

@@ -140,7 +140,8 @@ class MailChannelTest {
         "., , UNKNOWN",
         "QUIT, , SENT"
     })
-    void onlyWhatCertainlyWasNotTakenIsTriedAgain(String at, String reply, Outcome outcome, CapturedOutput log) throws Exception {
+    void onlyWhatCertainlyWasNotTakenIsTriedAgain(String at, String reply, Outcome outcome, CapturedOutput log)
+            throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             CompletableFuture<Void> served = CompletableFuture.runAsync(
                     () -> serve(listener, at, Optional.ofNullable(reply)),

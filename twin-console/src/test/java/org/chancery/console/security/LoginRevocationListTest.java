@@ -1,7 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.UserAccount;
-import org.chancery.console.account.CurrentUser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,6 +9,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.UserAccount;
 import org.chancery.engine.LoginService.AuthMethod;
 import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.PasskeyUse;

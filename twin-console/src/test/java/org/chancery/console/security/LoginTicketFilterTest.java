@@ -1,7 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.UserAccount;
-import org.chancery.console.account.CurrentUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.servlet.http.Cookie;
@@ -9,6 +7,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.UserAccount;
 import org.chancery.engine.LoginService.AuthMethod;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockFilterChain;

@@ -1,7 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.CurrentUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -24,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.chancery.console.NodeJsProcess;
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.Actor.Role;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;

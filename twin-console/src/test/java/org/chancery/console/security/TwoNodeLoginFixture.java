@@ -1,8 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
-import org.chancery.console.account.CurrentUser;
 import jakarta.servlet.http.Cookie;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -21,6 +18,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.UserAccount;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.Report;

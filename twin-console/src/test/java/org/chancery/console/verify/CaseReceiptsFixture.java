@@ -105,7 +105,8 @@ final class CaseReceiptsFixture implements AutoCloseable {
                 + "[{\"facts\":{\"status\":\"GRANTED\"},\"type\":\"status\"}],\"v\":2}");
         Checkpoint newest = signers.checkpoint(store.head());
         for (int i = 0; i < caseIndexes.size(); i++) {
-            receipts.add(ReceiptContents.withValues(ReceiptFactory.of(store, caseIndexes.get(i), newest), values.get(i)));
+            receipts.add(
+                    ReceiptContents.withValues(ReceiptFactory.of(store, caseIndexes.get(i), newest), values.get(i)));
         }
         other = ReceiptFactory.of(store, another, newest);
         page = new CaseProofPage(receipts, Optional.of(ReceiptFactory.of(store, deployment, newest)), FILES);

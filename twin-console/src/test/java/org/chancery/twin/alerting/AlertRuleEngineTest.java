@@ -27,11 +27,11 @@ import org.chancery.engine.CityCaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.TextHash;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.twin.AlertEvidence;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
@@ -216,8 +216,10 @@ class AlertRuleEngineTest {
                 default -> new EngineException.NotFound("decision", "cte-watch");
             };
         });
-        Engine standby =
-                stub(Engine.class, (self, method, arguments) -> Map.of(AlertService.class, alerts, CityCaseService.class, starting).get(arguments[0]));
+        Engine standby = stub(
+                Engine.class,
+                (self, method, arguments) -> Map.of(AlertService.class, alerts, CityCaseService.class, starting)
+                        .get(arguments[0]));
         TwinJournal following = stub(
                 TwinJournal.class,
                 (self, method, arguments) -> method.getName().equals("subscribe") ? (AutoCloseable) () -> {} : false);

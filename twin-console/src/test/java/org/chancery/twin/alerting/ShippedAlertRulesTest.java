@@ -15,13 +15,13 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.twin.alerting.AlertDryRun.Alert;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestFault;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
 import org.chancery.twin.TwinEvent;
+import org.chancery.twin.alerting.AlertDryRun.Alert;
 import org.junit.jupiter.api.Test;
 
 /** Evaluates the bundled alert tables on readings, minute by minute from noon in Shanghai. */

@@ -1,6 +1,5 @@
 package org.chancery.twin.simulation;
 
-import org.chancery.twin.SimulationSetup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +12,7 @@ import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.twin.DeviceUplink.Report;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
+import org.chancery.twin.SimulationSetup;
 import org.chancery.twin.TrafficForecastService.Plan;
 import org.chancery.twin.TwinConfig;
 import org.chancery.twin.quality.ReadingQualityAssessor;
@@ -33,7 +33,8 @@ final class CitySimulationFixture implements AutoCloseable {
     private final Map<String, Report> last = new HashMap<>();
 
     private CitySimulationFixture(Path directory, long seed, boolean congested, Optional<SumoLauncher> sumo) {
-        simulation = new CitySimulation(new SimulationSetup(seed, 300, congested, false), new TwinConfig(directory, clock), sumo);
+        simulation = new CitySimulation(
+                new SimulationSetup(seed, 300, congested, false), new TwinConfig(directory, clock), sumo);
         assessor = new ReadingQualityAssessor(simulation.entities());
     }
 

@@ -1,6 +1,5 @@
 package org.chancery.twin.simulation;
 
-import org.chancery.twin.SimulationSetup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.chancery.twin.DeviceUplink;
 import org.chancery.twin.IngestService;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
+import org.chancery.twin.SimulationSetup;
 import org.chancery.twin.TwinEvent;
 import org.chancery.twin.TwinFixture;
 import org.junit.jupiter.api.AfterEach;

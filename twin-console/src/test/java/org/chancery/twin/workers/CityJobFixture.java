@@ -20,12 +20,12 @@ import org.chancery.twin.DeviceCommand.Stage;
 import org.chancery.twin.DeviceCommandService;
 import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
-import org.chancery.twin.simulation.SyntheticCity;
 import org.chancery.twin.TrafficForecastService;
 import org.chancery.twin.TrafficForecastService.Outcome;
 import org.chancery.twin.TrafficForecastService.Plan;
 import org.chancery.twin.TwinFixture;
 import org.chancery.twin.rdf.JenaKnowledgeGraph;
+import org.chancery.twin.simulation.SyntheticCity;
 
 /** The synthetic city in a real journal and graph. Its devices execute commands immediately unless set to fail. */
 final class CityJobFixture implements DeviceCommandService, TrafficForecastService, AutoCloseable {

@@ -1,6 +1,5 @@
 package org.chancery.features.ratings;
 
-import org.chancery.console.shell.ConsoleModule;
 import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -11,6 +10,7 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.dom.Element;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
@@ -44,7 +44,7 @@ class ApplicantRatingPanel extends Section implements ConsoleModule.CasePanel {
     }
 
     /** Does not disturb typed input. */
-@Override
+    @Override
     public void show(CaseService.Summary summary, boolean current) {
         Actor actor = CurrentUser.actor();
         boolean applicable = current && summary.ended().isPresent() && actor.hasRole(Actor.Role.APPLICANT);

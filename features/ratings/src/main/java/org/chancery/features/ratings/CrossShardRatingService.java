@@ -1,10 +1,10 @@
 package org.chancery.features.ratings;
 
-import org.chancery.engine.routing.CrossShardService;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.routing.CrossShardService;
 
 /** Adds up the totals of all shards. A rating and its follow-up are in the rated case's shard. */
 public interface CrossShardRatingService extends RatingService, CrossShardService {

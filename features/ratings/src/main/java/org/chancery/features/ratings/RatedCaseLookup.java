@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
-import org.chancery.features.ratings.RatingService.RatedCase;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.features.ratings.RatingService.RatedCase;
 
 /**
  * Gives the hotline a summary of the rated case, without access to the case itself. A hotline comment or document there
@@ -17,8 +17,7 @@ import org.chancery.engine.persistence.CaseRepository;
  *
  * @param facts supplies a case's fields, except personal data and departments' internal notes
  */
-record RatedCaseLookup(
-        UserTaskService tasks, BiFunction<Connection, CaseEntity, List<CaseService.Field>> facts) {
+record RatedCaseLookup(UserTaskService tasks, BiFunction<Connection, CaseEntity, List<CaseService.Field>> facts) {
 
     Optional<RatedCase> find(Connection connection, Actor actor, String followUp) {
         CaseRepository cases = new CaseRepository(connection);

@@ -1,7 +1,5 @@
 package org.chancery.features.ratings;
 
-import org.chancery.console.shell.ConsoleModule;
-import org.chancery.console.cases.CaseFieldsPanel;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
@@ -11,6 +9,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.cases.CaseFieldsPanel;
+import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.ModelTextCache;
@@ -27,8 +27,7 @@ class RatedCasePanel extends Section implements ConsoleModule.CasePanel {
     private transient Optional<RatingService.RatedCase> shown = Optional.empty();
 
     /** @param heading creates a heading of the appropriate level */
-    RatedCasePanel(
-            Engine engine, ModelTextCache texts, DateTimeFormats time, Function<String, Component> heading) {
+    RatedCasePanel(Engine engine, ModelTextCache texts, DateTimeFormats time, Function<String, Component> heading) {
         this.heading = heading;
         this.ratings = engine.service(RatingService.class);
         this.texts = texts;
@@ -38,9 +37,11 @@ class RatedCasePanel extends Section implements ConsoleModule.CasePanel {
     }
 
     @Override
-public void show(CaseService.Summary summary, boolean current) { show(summary.number()); }
+    public void show(CaseService.Summary summary, boolean current) {
+        show(summary.number());
+    }
 
-/** @param number the number of any case, not only a follow-up */
+    /** @param number the number of any case, not only a follow-up */
     void show(String number) {
         Optional<RatingService.RatedCase> now = ratings.findRatedCase(CurrentUser.actor(), number);
         if (!now.equals(shown)) {

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.features.ratings.RatingService.Exclusion;
-import org.chancery.features.ratings.RatingService.Grade;
-import org.chancery.features.ratings.RatingService.Totals;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.register.RegisterRepository;
+import org.chancery.features.ratings.RatingService.Exclusion;
+import org.chancery.features.ratings.RatingService.Grade;
+import org.chancery.features.ratings.RatingService.Totals;
 
 /**
  * Monotonic counters for the public rating statistics. Each is incremented in the transaction that records the event,

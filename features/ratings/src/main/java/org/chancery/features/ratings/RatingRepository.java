@@ -5,11 +5,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.ratings.RatingService.Exclusion;
 import org.chancery.features.ratings.RatingService.Grade;
 import org.chancery.features.ratings.RatingService.Rating;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.Jdbc;
 
 /** Accesses {@code CH_RATING}, the only link from a rating and its follow-up to the rated case. */
 record RatingRepository(Connection connection) {

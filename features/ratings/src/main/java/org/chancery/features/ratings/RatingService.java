@@ -1,15 +1,15 @@
 package org.chancery.features.ratings;
 
-import org.chancery.engine.EngineException;
-import org.chancery.engine.Command;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Actor;
-import org.chancery.engine.RouteByCase;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.engine.Actor;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.Command;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.RouteByCase;
 
 /**
  * Manages applicants' ratings of how their cases were handled (好差评, 国办发〔2019〕51号; ADR 0037). A rating's record contains

@@ -1,44 +1,71 @@
 package org.chancery.features.ratings;
 
-import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
-import org.chancery.engine.module.ServiceExtension;
-import org.chancery.engine.module.ModuleContext;
-import java.util.Set;
 import java.sql.Connection;
-import org.chancery.engine.scenario.ScenarioExtension;
 import java.util.List;
-import org.chancery.engine.conformance.ConformanceExtension;
 import java.util.Optional;
-import org.chancery.engine.persistence.CaseEntity;
+import java.util.Set;
 import org.chancery.engine.Actor;
+import org.chancery.engine.conformance.ConformanceExtension;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.module.ServiceExtension;
+import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseExtension;
+import org.chancery.engine.scenario.ScenarioExtension;
+import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
+
 /** Connects ratings to the engine. */
 public final class RatingsModule implements ServiceExtension, CaseExtension, ScenarioExtension, ConformanceExtension {
 
-private static final Set<String> EVENT_TYPES = Set.of("rated", "rating-settled");
+    private static final Set<String> EVENT_TYPES = Set.of("rated", "rating-settled");
 
-@Override public String id() { return "ratings"; }
+    @Override
+    public String id() {
+        return "ratings";
+    }
 
-@Override public void register(ModuleContext c) {
-var followUps = new RatingFollowUpHandler(c.engine().getRuntimeService(), c.models(), c.keys(), c.shard(), c.clock());
-var ratedCases = new RatedCaseLookup(c.tasks(), c.cases()::fieldsForReviewer);
-var ratings = new DefaultRatingService(c.transactions(), followUps, ratedCases, c.keys(), c.shard(), c.clock());
-c.services().register(RatingService.class, ratings, CrossShardRatingService.class);
-}
+    @Override
+    public void register(ModuleContext c) {
+        var followUps =
+                new RatingFollowUpHandler(c.engine().getRuntimeService(), c.models(), c.keys(), c.shard(), c.clock());
+        var ratedCases = new RatedCaseLookup(c.tasks(), c.cases()::fieldsForReviewer);
+        var ratings = new DefaultRatingService(c.transactions(), followUps, ratedCases, c.keys(), c.shard(), c.clock());
+        c.services().register(RatingService.class, ratings, CrossShardRatingService.class);
+    }
 
-@Override public List<String> messageBundles() { return List.of("org.chancery.features.ratings.messages"); }
+    @Override
+    public List<String> messageBundles() {
+        return List.of("org.chancery.features.ratings.messages");
+    }
 
-@Override public Set<String> caseEventTypes() { return EVENT_TYPES; }
+    @Override
+    public Set<String> caseEventTypes() {
+        return EVENT_TYPES;
+    }
 
-@Override public Set<String> nonFlowTransitions() { return EVENT_TYPES; }
+    @Override
+    public Set<String> nonFlowTransitions() {
+        return EVENT_TYPES;
+    }
 
-@Override public Set<String> followUpProcesses() { return Set.of(RatingService.FOLLOW_UP); }
+    @Override
+    public Set<String> followUpProcesses() {
+        return Set.of(RatingService.FOLLOW_UP);
+    }
 
-@Override public void onCaseEnded(Connection connection, CaseEntity ended, ExecutionEntity instance) { RatingFollowUpHandler.onCaseEnded(connection, ended, instance); }
+    @Override
+    public void onCaseEnded(Connection connection, CaseEntity ended, ExecutionEntity instance) {
+        RatingFollowUpHandler.onCaseEnded(connection, ended, instance);
+    }
 
-@Override public Optional<String> vetoAccess(Connection connection, CaseEntity subject, Actor user) {
-return new RecusalPolicy(connection).isRecused(subject, user.personId(), user.groups()) ? Optional.of("rating.recused") : Optional.empty();
-}
+    @Override
+    public Optional<String> vetoAccess(Connection connection, CaseEntity subject, Actor user) {
+        return new RecusalPolicy(connection).isRecused(subject, user.personId(), user.groups())
+                ? Optional.of("rating.recused")
+                : Optional.empty();
+    }
 
-@Override public List<Sentence> sentences() { return RatingSentences.ALL; }
+    @Override
+    public List<Sentence> sentences() {
+        return RatingSentences.ALL;
+    }
 }

@@ -1,11 +1,11 @@
 package org.chancery.features.ratings;
 
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseEntity;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Set;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.Jdbc;
 
 /**
  * Hides a rating's follow-up from the staff who were rated (回避), even if they also work for the hotline, because it

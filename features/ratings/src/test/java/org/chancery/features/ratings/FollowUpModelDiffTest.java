@@ -3,7 +3,12 @@ package org.chancery.features.ratings;
 import org.chancery.engine.ModelFiles;
 import org.chancery.processes.comparison.ModelDiffPropertyTest;
 import org.chancery.rules.TestCalendar;
+
 class FollowUpModelDiffTest extends ModelDiffPropertyTest {
 
-@Override protected ModelFiles shipped() { return ModelFiles.read(ServiceRatingBundle.bundle(TestCalendar.legalClock()).resources()); }
+    @Override
+    protected ModelFiles shipped() {
+        return ModelFiles.read(
+                ServiceRatingBundle.bundle(TestCalendar.legalClock()).resources());
+    }
 }

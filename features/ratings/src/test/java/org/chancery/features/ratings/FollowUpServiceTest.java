@@ -1,87 +1,133 @@
 package org.chancery.features.ratings;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.chancery.engine.ModelFiles;
-import java.time.Instant;
-import org.chancery.engine.ServiceBundle;
-import java.io.IOException;
-import org.chancery.engine.EngineConfig;
-import org.chancery.rules.TestCalendar;
-import org.chancery.engine.ScenarioService;
-import org.chancery.processes.est.BusinessRegistrationBundle;
-import org.chancery.processes.est.BusinessRegistrationChecks;
-import org.chancery.engine.node.EngineNode;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import org.operaton.bpm.engine.impl.cfg.StandaloneInMemProcessEngineConfiguration;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.Actor;
-import org.chancery.processes.scenario.ScenarioEngineFixture;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.ByteArrayInputStream;
-import org.chancery.engine.Engine;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import java.io.IOException;
 import java.time.Clock;
-import org.operaton.bpm.engine.ProcessEngine;
-import org.operaton.bpm.engine.repository.DeploymentBuilder;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelCheckService;
-import org.chancery.rules.LegalClock;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ScenarioService;
+import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.node.EngineNode;
+import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.scenario.MovableClock;
+import org.chancery.processes.scenario.ScenarioEngineFixture;
+import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
+import org.junit.jupiter.api.Test;
+import org.operaton.bpm.engine.ProcessEngine;
+import org.operaton.bpm.engine.impl.cfg.StandaloneInMemProcessEngineConfiguration;
+import org.operaton.bpm.engine.repository.DeploymentBuilder;
+
 /** Tests the shipped follow-up service and the model checks that depend on it. */
 class FollowUpServiceTest {
 
-private static final Actor ANALYST = UngatedEngineFixture.ANALYST;
-private static final LegalClock LEGAL = TestCalendar.legalClock();
-private static final ServiceBundle REGISTRATION = BusinessRegistrationBundle.bundle(LEGAL);
-private static final ServiceBundle FOLLOW_UP = ServiceRatingBundle.bundle(LEGAL);
+    private static final Actor ANALYST = UngatedEngineFixture.ANALYST;
+    private static final LegalClock LEGAL = TestCalendar.legalClock();
+    private static final ServiceBundle REGISTRATION = BusinessRegistrationBundle.bundle(LEGAL);
+    private static final ServiceBundle FOLLOW_UP = ServiceRatingBundle.bundle(LEGAL);
 
-private static Engine start(ServiceBundle... services) {
-Clock clock = new MovableClock(Instant.parse("2026-12-28T00:00:00Z"));
-EngineConfig config = new EngineConfig("engine-1", new EngineConfig.Database.Memory(), clock, List.of(services), BusinessRegistrationChecks.all(clock, LEGAL), false);
-return EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
-}
+    private static Engine start(ServiceBundle... services) {
+        Clock clock = new MovableClock(Instant.parse("2026-12-28T00:00:00Z"));
+        EngineConfig config = new EngineConfig(
+                "engine-1",
+                new EngineConfig.Database.Memory(),
+                clock,
+                List.of(services),
+                BusinessRegistrationChecks.all(clock, LEGAL),
+                false);
+        return EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
+    }
 
-private static List<String> errors(Engine engine, ModelFiles files) {
-return engine.service(ModelCheckService.class).check(ANALYST, files).errors().stream().map(EngineException.ModelRefused.Finding::code).toList();
-}
+    private static List<String> errors(Engine engine, ModelFiles files) {
+        return engine.service(ModelCheckService.class).check(ANALYST, files).errors().stream()
+                .map(EngineException.ModelRefused.Finding::code)
+                .toList();
+    }
 
-@Test
-void scenariosPassWithBusinessRegistrationActive() throws IOException {
-try (Engine engine = start(FOLLOW_UP, REGISTRATION)) {
-assertThat(ScenarioEngineFixture.runShipped(engine, FOLLOW_UP).reached().parts()).extracting(ScenarioService.Part::file).containsOnly("evl.bpmn", "evl-screening.dmn");
-assertThat(errors(engine, ModelFiles.read(REGISTRATION.resources()))).isEmpty();
-}
-}
+    @Test
+    void scenariosPassWithBusinessRegistrationActive() throws IOException {
+        try (Engine engine = start(FOLLOW_UP, REGISTRATION)) {
+            assertThat(ScenarioEngineFixture.runShipped(engine, FOLLOW_UP)
+                            .reached()
+                            .parts())
+                    .extracting(ScenarioService.Part::file)
+                    .containsOnly("evl.bpmn", "evl-screening.dmn");
+            assertThat(errors(engine, ModelFiles.read(REGISTRATION.resources())))
+                    .isEmpty();
+        }
+    }
 
-@Test
-void followUpMustBeActiveAndHaveAnApplicant() {
-ModelFiles files = ModelFiles.read(FOLLOW_UP.resources());
-String exOfficio = files.texts().get("evl.bpmn").replaceFirst("<camunda:properties>", "$0<camunda:property name='exOfficio' value='true'/>");
-try (Engine engine = start(REGISTRATION)) {
-assertThat(errors(engine, ModelFiles.read(REGISTRATION.resources()))).containsExactly("service.no-follow-up");
-assertThatThrownBy(() -> engine.models().deploy(ANALYST, "evl", files.with(Map.of("evl.bpmn", exOfficio)).resources())).isInstanceOfSatisfying(EngineException.ModelRefused.class, refused -> assertThat(refused.findings()).anyMatch(finding -> finding.code().equals("model.ex-officio") && finding.element().equals("evl")));
-}
-}
+    @Test
+    void followUpMustBeActiveAndHaveAnApplicant() {
+        ModelFiles files = ModelFiles.read(FOLLOW_UP.resources());
+        String exOfficio = files.texts()
+                .get("evl.bpmn")
+                .replaceFirst("<camunda:properties>", "$0<camunda:property name='exOfficio' value='true'/>");
+        try (Engine engine = start(REGISTRATION)) {
+            assertThat(errors(engine, ModelFiles.read(REGISTRATION.resources())))
+                    .containsExactly("service.no-follow-up");
+            assertThatThrownBy(() -> engine.models()
+                            .deploy(
+                                    ANALYST,
+                                    "evl",
+                                    files.with(Map.of("evl.bpmn", exOfficio)).resources()))
+                    .isInstanceOfSatisfying(
+                            EngineException.ModelRefused.class,
+                            refused -> assertThat(refused.findings())
+                                    .anyMatch(finding -> finding.code().equals("model.ex-officio")
+                                            && finding.element().equals("evl")));
+        }
+    }
 
-@Test
-void modelsDeployOnUnmodifiedOperaton() {
-ProcessEngine plain = new StandaloneInMemProcessEngineConfiguration().setJdbcUrl("jdbc:h2:mem:plain").buildProcessEngine();
-try {
-DeploymentBuilder deployment = plain.getRepositoryService().createDeployment();
-FOLLOW_UP.resources().forEach((name, content) -> deployment.addInputStream(name, new ByteArrayInputStream(content)));
-assertThat(deployment.deployWithResult().getDeployedProcessDefinitions()).hasSize(1);
-} finally { plain.close(); }
-}
+    @Test
+    void modelsDeployOnUnmodifiedOperaton() {
+        ProcessEngine plain = new StandaloneInMemProcessEngineConfiguration()
+                .setJdbcUrl("jdbc:h2:mem:plain")
+                .buildProcessEngine();
+        try {
+            DeploymentBuilder deployment = plain.getRepositoryService().createDeployment();
+            FOLLOW_UP
+                    .resources()
+                    .forEach((name, content) -> deployment.addInputStream(name, new ByteArrayInputStream(content)));
+            assertThat(deployment.deployWithResult().getDeployedProcessDefinitions())
+                    .hasSize(1);
+        } finally {
+            plain.close();
+        }
+    }
 
-@Test
-void sentencesAreAlsoReadInChinese() {
-String chinese = FOLLOW_UP.scenarios().get("malicious.scenario").replace("the applicant rates it", "申请人评价为").replaceAll("the rating is excluded as (\\w+)", "评价因 $1 被剔除\n评价有效");
-ModelFiles files = ModelFiles.read(FOLLOW_UP.resources()).with(Map.of("usual.scenario", FOLLOW_UP.scenarios().get("usual.scenario"), "own.scenario", chinese));
-try (Engine engine = start(FOLLOW_UP, REGISTRATION)) {
-assertThat(engine.service(ScenarioService.class).run(ANALYST, files).results().getFirst().failure().orElseThrow()).asString().contains("评价有效", "scenario.differs");
-}
-}
+    @Test
+    void sentencesAreAlsoReadInChinese() {
+        String chinese = FOLLOW_UP
+                .scenarios()
+                .get("malicious.scenario")
+                .replace("the applicant rates it", "申请人评价为")
+                .replaceAll("the rating is excluded as (\\w+)", "评价因 $1 被剔除\n评价有效");
+        ModelFiles files = ModelFiles.read(FOLLOW_UP.resources())
+                .with(Map.of("usual.scenario", FOLLOW_UP.scenarios().get("usual.scenario"), "own.scenario", chinese));
+        try (Engine engine = start(FOLLOW_UP, REGISTRATION)) {
+            assertThat(engine.service(ScenarioService.class)
+                            .run(ANALYST, files)
+                            .results()
+                            .getFirst()
+                            .failure()
+                            .orElseThrow())
+                    .asString()
+                    .contains("评价有效", "scenario.differs");
+        }
+    }
 }

@@ -1,68 +1,76 @@
 package org.chancery.features.ratings;
 
-import org.chancery.console.ConsoleFixture;
-import org.chancery.console.ScreenChecker;
-import org.chancery.console.RegistrationCaseFixture;
-import org.chancery.console.HtmlCodeSniffer;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
-import org.chancery.testkit.Tool;
-import org.chancery.testkit.Suite;
-import org.chancery.testkit.Requires;
-import org.chancery.engine.Engine;
-import org.chancery.engine.CaseService;
-import java.util.Map;
-import java.util.List;
-import java.nio.file.Path;
-import com.microsoft.playwright.options.ColorScheme;
-import com.microsoft.playwright.options.AriaRole;
-import com.microsoft.playwright.Page;
-import static org.assertj.core.api.Assertions.assertThat;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.console.BrowserRetry.press;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.chancery.console.ConsoleFixture;
+import org.chancery.console.HtmlCodeSniffer;
+import org.chancery.console.RegistrationCaseFixture;
+import org.chancery.console.ScreenChecker;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.Engine;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** An applicant rates a service, the hotline follows up, and the count is public. */
 @Requires({Tool.CHROMIUM, Tool.NODE})
 @Tag(Suite.BROWSER)
 class RatingScreensIT {
 
-/** One of the texts that the screen checker accepts as user input. */
-private static final String COMMENT = "住所证明与申请不符";
+    /** One of the texts that the screen checker accepts as user input. */
+    private static final String COMMENT = "住所证明与申请不符";
 
-private static ConsoleFixture console;
-private final ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
+    private static ConsoleFixture console;
+    private final ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
 
-@BeforeAll static void open(@TempDir Path data) { console = new ConsoleFixture(data); }
+    @BeforeAll
+    static void open(@TempDir Path data) {
+        console = new ConsoleFixture(data);
+    }
 
-@AfterAll static void close() { console.close(); }
+    @AfterAll
+    static void close() {
+        console.close();
+    }
 
-@Test
-void fromTheRatingToThePublicCount() throws Exception {
-String number = RegistrationCaseFixture.createRefused(console).number();
-Page chinese = console.openAs("founder");
-Page english = console.openAs("founder", "en", ColorScheme.LIGHT, 1280, 800);
-assertThat(english.locator(".navigation a[href=ratings]")).hasText("Ratings");
-english.navigate("case/" + number);
+    @Test
+    void fromTheRatingToThePublicCount() throws Exception {
+        String number = RegistrationCaseFixture.createRefused(console).number();
+        Page chinese = console.openAs("founder");
+        Page english = console.openAs("founder", "en", ColorScheme.LIGHT, 1280, 800);
+        assertThat(english.locator(".navigation a[href=ratings]")).hasText("Ratings");
+        english.navigate("case/" + number);
         english.getByText("Send rating").click();
         assertThat(english.locator(".own-rating")).containsText("Choose one of the five grades");
         assertThat(english.locator(".own-rating")).hasCSS("border-left-width", "4px");
-screens.check(english, "rate", "en");
-english.close();
+        screens.check(english, "rate", "en");
+        english.close();
         submitRating(chinese, number);
         checkFollowUp(number);
         for (String language : List.of("zh-CN", "en")) {
             Page anonymous = console.openAnonymous(language, ColorScheme.LIGHT, 1280, 800);
             anonymous.navigate("login");
-anonymous.locator("a[href=ratings]").click();
+            anonymous.locator("a[href=ratings]").click();
             assertThat(anonymous.locator("tbody tr").nth(3)).containsText("100%");
             screens.check(anonymous, "ratings", language);
-assertThat(new HtmlCodeSniffer().errors(anonymous)).isEmpty();
+            assertThat(new HtmlCodeSniffer().errors(anonymous)).isEmpty();
         }
         assertThat(screens.findings()).isEmpty();
-assertThat(console.browserErrors).isEmpty();
-}
+        assertThat(console.browserErrors).isEmpty();
+    }
 
     private void submitRating(Page founder, String number) {
         founder.navigate("case/" + number);
@@ -99,10 +107,10 @@ assertThat(console.browserErrors).isEmpty();
         assertThat(hotline.locator(".task-beside .rated-case")).containsText(rated);
         screens.check(hotline, "follow-up-task", "zh-CN");
         hotline.close();
-checkHandlerCannotReviewTheAppeal(followUp);
+        checkHandlerCannotReviewTheAppeal(followUp);
     }
 
-private void checkHandlerCannotReviewTheAppeal(String number) {
+    private void checkHandlerCannotReviewTheAppeal(String number) {
         for (Map<String, Object> entered : List.<Map<String, Object>>of(
                 Map.of("contactResult", "reached", "finding", "mistaken", "proof", "rater", "contactNote", COMMENT),
                 Map.of("answer", COMMENT),
@@ -114,7 +122,11 @@ private void checkHandlerCannotReviewTheAppeal(String number) {
 
         Page page = console.openAs("hotline", "en", ColorScheme.LIGHT, 1280, 800);
         page.navigate("inbox?task="
-                + console.bean(Engine.class).tasks().inbox(RegistrationCaseFixture.actor(console, "hotline"), number).getFirst().id());
+                + console.bean(Engine.class)
+                        .tasks()
+                        .inbox(RegistrationCaseFixture.actor(console, "hotline"), number)
+                        .getFirst()
+                        .id());
         assertThat(page.locator(".handover .notice")).containsText("A different person must do this step");
         page.locator("#pick-all").check();
         page.locator("#bulk-claim").click();

@@ -1,45 +1,52 @@
 package org.chancery.features.ratings;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.chancery.engine.fixtures.InMemorySideLedgers;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+
 import java.nio.file.Path;
-import org.chancery.engine.node.ShardedEngine;
-import java.util.Set;
-import org.chancery.engine.Engine;
-import org.chancery.engine.cases.UngatedEngineFixture;
-import org.chancery.engine.fixtures.TestTimers;
-import org.chancery.engine.RelocationServiceFixture;
-import org.chancery.engine.EachDatabase;
-import org.junit.jupiter.api.Test;
 import java.util.Map;
-import org.chancery.engine.fixtures.InMemoryLedger;
+import java.util.Set;
 import org.chancery.engine.Actor;
-import org.junit.jupiter.api.io.TempDir;
+import org.chancery.engine.EachDatabase;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineConfig;
 import org.chancery.engine.PermitFixture;
+import org.chancery.engine.RelocationServiceFixture;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.InMemorySideLedgers;
+import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.node.ShardedEngine;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 @EachDatabase
 class ShardedRatingsTest {
 
-@Test
-void ratingsGoToTheirCasesShardAndAreAddedUp(@TempDir Path directory) {
-Actor applicant = PermitFixture.newApplicant();
-InMemoryLedger main = new InMemoryLedger();
-main.sides(new InMemorySideLedgers());
-EngineConfig config = RelocationServiceFixture.config("engine-1", directory, context -> {}).withTimers(TestTimers.FAST);
-try (ShardedEngine engine = ShardedEngine.start(config, main, new InMemorySubjectKeyStore())) {
-engine.shards().add(UngatedEngineFixture.ADMIN, "east", Set.of("31"));
-Engine east = RelocationServiceFixture.RETRY.call(() -> engine.shards().engine("east"));
-RatingService ratings = engine.service(RatingService.class);
+    @Test
+    void ratingsGoToTheirCasesShardAndAreAddedUp(@TempDir Path directory) {
+        Actor applicant = PermitFixture.newApplicant();
+        InMemoryLedger main = new InMemoryLedger();
+        main.sides(new InMemorySideLedgers());
+        EngineConfig config = RelocationServiceFixture.config("engine-1", directory, context -> {})
+                .withTimers(TestTimers.FAST);
+        try (ShardedEngine engine = ShardedEngine.start(config, main, new InMemorySubjectKeyStore())) {
+            engine.shards().add(UngatedEngineFixture.ADMIN, "east", Set.of("31"));
+            Engine east =
+                    RelocationServiceFixture.RETRY.call(() -> engine.shards().engine("east"));
+            RatingService ratings = engine.service(RatingService.class);
 
-Map.of("pine", "6501", "larch", "3101").forEach((company, jurisdiction) -> {
-String number = RelocationServiceFixture.submit(engine, applicant, "leave", RelocationServiceFixture.form(company, jurisdiction, "elsewhere"));
-RelocationServiceFixture.decide(engine, number, "granted");
-ratings.rate(applicant, number, RatingService.Grade.DISSATISFIED, "", ""); // no follow-up is deployed
-});
+            Map.of("pine", "6501", "larch", "3101").forEach((company, jurisdiction) -> {
+                String number = RelocationServiceFixture.submit(
+                        engine, applicant, "leave", RelocationServiceFixture.form(company, jurisdiction, "elsewhere"));
+                RelocationServiceFixture.decide(engine, number, "granted");
+                ratings.rate(applicant, number, RatingService.Grade.DISSATISFIED, "", ""); // no follow-up is deployed
+            });
 
-assertThat(east.service(RatingService.class).totals()).map(RatingService.Totals::open).containsExactly(1L);
-assertThat(ratings.totals()).map(RatingService.Totals::open).containsExactly(2L);
-}
-}
+            assertThat(east.service(RatingService.class).totals())
+                    .map(RatingService.Totals::open)
+                    .containsExactly(1L);
+            assertThat(ratings.totals()).map(RatingService.Totals::open).containsExactly(2L);
+        }
+    }
 }

@@ -177,8 +177,7 @@ final class ClusterJoinClient {
                         .toByteArray();
                 filesByMember.put(
                         peer.getId().toString(),
-                        NodeFilesCodec.decode(
-                                node.id(), key.unwrap(ciphertext, JoinRequestHandler.info(node.id()))));
+                        NodeFilesCodec.decode(node.id(), key.unwrap(ciphertext, JoinRequestHandler.info(node.id()))));
             } catch (IOException | LedgerException.Unreadable failure) {
                 continue; // unreachable, has not applied the change yet, or sent an invalid response
             }

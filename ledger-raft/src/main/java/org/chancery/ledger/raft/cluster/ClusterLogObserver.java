@@ -7,7 +7,8 @@ import org.chancery.ledger.raft.keys.ClusterLogKeyManager;
 import org.chancery.ledger.raft.voter.MembershipObserver;
 
 /** Applies membership and log key changes from the log on a cluster node. */
-public record ClusterLogObserver(DefaultClusterMembership nodes, ClusterLogKeyManager keys) implements MembershipObserver {
+public record ClusterLogObserver(DefaultClusterMembership nodes, ClusterLogKeyManager keys)
+        implements MembershipObserver {
 
     @Override
     public void onOpen(LogStore store) {

@@ -22,7 +22,8 @@ import org.chancery.ledger.raft.transport.NodeFilesCodec;
  * directory, which are the same on all nodes except for {@code node.*}. The response is encrypted for the certificate
  * in the membership change, so only that node can read it.
  */
-public record JoinRequestHandler(Path data, ClusterNodeRegistry nodes, VoterDirectory voterDirectory, GroupKeyManager keys) {
+public record JoinRequestHandler(
+        Path data, ClusterNodeRegistry nodes, VoterDirectory voterDirectory, GroupKeyManager keys) {
 
     /** The request topic; the payload is the node's name. */
     public static final String TOPIC = "admission";

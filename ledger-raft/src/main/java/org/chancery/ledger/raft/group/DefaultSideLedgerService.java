@@ -82,9 +82,8 @@ final class DefaultSideLedgerService implements SideLedgerService {
     @Override
     public Map<String, Object> addLedgerFields(String name) {
         List<String> voters = initialVoters(name);
-        long ready = voters.stream()
-                .filter(voter -> canCreate(voter, PROBE_TIMEOUT))
-                .count();
+        long ready =
+                voters.stream().filter(voter -> canCreate(voter, PROBE_TIMEOUT)).count();
         if (ready <= voters.size() / 2) {
             throw new LedgerException.NoQuorum(ready + " of " + voters.size() + " nodes can create another ledger now");
         }

@@ -129,8 +129,7 @@ public final class LocalVoterGroup implements AutoCloseable {
      *     without a log entry
      */
     public static LocalVoterGroup start(LedgerNodeConfig config) {
-        if (!ClusterSetup.isNode(
-                config.data())) { // in a cluster the log determines the key; see ClusterLogKeyManager
+        if (!ClusterSetup.isNode(config.data())) { // in a cluster the log determines the key; see ClusterLogKeyManager
             SigningKeyPreconditions.requireAnnounced(config.data());
         }
         SigningKeyPreconditions.requireSettingsMatchLog(config);

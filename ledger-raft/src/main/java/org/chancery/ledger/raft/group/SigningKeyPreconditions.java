@@ -55,7 +55,9 @@ public final class SigningKeyPreconditions {
             }
             if (!isConfigured(config.signing(), algorithm) && signs) {
                 throw settingsMismatch(
-                        signatureAlgorithm, "The log also signs with %s, but the settings no longer enable it", "remove-algorithm");
+                        signatureAlgorithm,
+                        "The log also signs with %s, but the settings no longer enable it",
+                        "remove-algorithm");
             }
         }
     }
@@ -66,7 +68,8 @@ public final class SigningKeyPreconditions {
                 problem.formatted(signatureAlgorithm.label().toUpperCase(Locale.ROOT))
                         + " (chancery.signatures.…). Verifiers that require it must learn of the change from an entry. Nothing"
                         + " was changed: revert the setting, or have an officer authorise it: ./chancery keys " + change
-                        + " --algorithm " + signatureAlgorithm.label() + " --officer NAME=FILE (docs/how-to/manage-keys.md).",
+                        + " --algorithm " + signatureAlgorithm.label()
+                        + " --officer NAME=FILE (docs/how-to/manage-keys.md).",
                 null);
     }
 

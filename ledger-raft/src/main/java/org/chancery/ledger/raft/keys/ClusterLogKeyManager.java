@@ -296,8 +296,7 @@ public final class ClusterLogKeyManager {
                 KEY, VoterDirectory.read(key).orElseThrow(),
                 PASSWORD, VoterDirectory.read(passwordOf(key)).orElseThrow(),
                 RECORD, record);
-        return MemberKey.wrap(
-                MemberKey.publicKey(target.certificate()), info(member), NodeFilesCodec.encode(files));
+        return MemberKey.wrap(MemberKey.publicKey(target.certificate()), info(member), NodeFilesCodec.encode(files));
     }
 
     private Map<String, byte[]> decrypt(byte[] ciphertext) throws IOException {

@@ -58,7 +58,8 @@ public final class GroupKeyManager {
     private volatile Set<X509Certificate> localCertificates = Set.of();
 
     /** @param cluster all voters, if some run in other processes */
-    public GroupKeyManager(LedgerNodeConfig config, Collection<VoterSlot> slots, Optional<ClusterNodeRegistry> cluster) {
+    public GroupKeyManager(
+            LedgerNodeConfig config, Collection<VoterSlot> slots, Optional<ClusterNodeRegistry> cluster) {
         this.cluster = cluster;
         this.origin = config.origin();
         this.data = config.data();

@@ -43,7 +43,8 @@ public record SignedMembershipChange(
     }
 
     /** Signs the first approval with the member's key. */
-    public static SignedApproval propose(String origin, MembershipChange change, String person, String member, MemberKey key) {
+    public static SignedApproval propose(
+            String origin, MembershipChange change, String person, String member, MemberKey key) {
         String by = pseudonym(change, person);
         return new SignedApproval(by, member, key.sign(proposal(origin, change, by)));
     }

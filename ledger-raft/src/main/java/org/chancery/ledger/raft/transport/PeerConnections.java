@@ -53,7 +53,8 @@ public final class PeerConnections implements AutoCloseable {
     }
 
     /** Queries a peer's state machine, whatever its role. */
-    public ByteString request(RaftGroupId group, RaftPeerId peer, ByteString payload, Duration timeout) throws IOException {
+    public ByteString request(RaftGroupId group, RaftPeerId peer, ByteString payload, Duration timeout)
+            throws IOException {
         return request(group, peer, payload, timeout, RaftClientRequest.staleReadRequestType(0));
     }
 
@@ -79,7 +80,8 @@ public final class PeerConnections implements AutoCloseable {
     }
 
     /** Requests a leadership transfer from the current leader. */
-    public void transferLeadership(RaftGroupId group, RaftPeerId from, RaftPeerId to, Duration timeout) throws IOException {
+    public void transferLeadership(RaftGroupId group, RaftPeerId from, RaftPeerId to, Duration timeout)
+            throws IOException {
         send(new TransferLeadershipRequest(
                 client.getId(), from, group, callIds.incrementAndGet(), to, timeout.toMillis()));
     }

@@ -33,7 +33,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerRpc implements ClusterMessaging {
 
-
     private static final Logger LOG = LoggerFactory.getLogger(PeerRpc.class);
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(2);
 
@@ -255,8 +254,7 @@ public final class PeerRpc implements ClusterMessaging {
         CompletableFuture<ByteString> response = new CompletableFuture<>();
         EXECUTOR.execute(() -> {
             try {
-                response.complete(ByteString.copyFrom(
-                        dispatch(RpcRequestCodec.body(request))));
+                response.complete(ByteString.copyFrom(dispatch(RpcRequestCodec.body(request))));
             } catch (RuntimeException | Error e) {
                 response.completeExceptionally(new CompletionException(e));
             }

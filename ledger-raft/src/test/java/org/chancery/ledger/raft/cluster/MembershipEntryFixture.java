@@ -17,7 +17,8 @@ public final class MembershipEntryFixture {
     private MembershipEntryFixture() {}
 
     /** Returns a change proposed and confirmed by two different users on two different members. */
-    public static Map<String, Object> approvedChange(ClusterMembership one, ClusterMembership other, String... changes) {
+    public static Map<String, Object> approvedChange(
+            ClusterMembership one, ClusterMembership other, String... changes) {
         MembershipChange change = new MembershipChange(one.version(), List.of(changes));
         SignedApproval proposed = one.propose(change, "p-1");
         return one.transitionFields(change, proposed, other.confirm(change, proposed, "p-2"));

@@ -130,13 +130,14 @@ class RaftMembershipChangeIT {
         nodes.start("voter-4");
         awaitVoters("voter-1", "voter-2", "voter-3", "voter-4");
         Path raft = new RaftGroupStorage(
-                new VoterDirectory(nodes.directory("voter-1").resolve("voter-1")),
-                nodes.get("voter-1")
-                        .slot("voter-1")
-                        .requireRunning()
-                        .voter()
-                        .membership()
-                        .ledgerGroup()).logDirectory();
+                        new VoterDirectory(nodes.directory("voter-1").resolve("voter-1")),
+                        nodes.get("voter-1")
+                                .slot("voter-1")
+                                .requireRunning()
+                                .voter()
+                                .membership()
+                                .ledgerGroup())
+                .logDirectory();
         VoterGroupFixture.await( // written when the change is applied, shortly after it is committed
                 "what it knows before Raft runs again",
                 () -> RaftLogFiles.readVoters(raft).size() == 4);

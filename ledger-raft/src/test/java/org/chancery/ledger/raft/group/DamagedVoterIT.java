@@ -56,8 +56,9 @@ class DamagedVoterIT {
 
     private Path ledgerSegment(String voter) throws IOException {
         Path current = new RaftGroupStorage(
-                new VoterDirectory(data.resolve(voter)),
-                new RaftMembership("chancery.test/main", List.of()).ledgerGroup()).logDirectory();
+                        new VoterDirectory(data.resolve(voter)),
+                        new RaftMembership("chancery.test/main", List.of()).ledgerGroup())
+                .logDirectory();
         try (Stream<Path> files = Files.list(current)) {
             return files.filter(file -> file.getFileName().toString().startsWith("log_"))
                     .min(Comparator.naturalOrder())

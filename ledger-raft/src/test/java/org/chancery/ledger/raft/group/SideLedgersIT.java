@@ -373,7 +373,8 @@ class SideLedgersIT {
             assertThat(recorded).hasSize(2);
             assertThat(AnchorVerifier.isConsistent(recorded.getLast(), Optional.of(recorded.getFirst())))
                     .isTrue();
-            assertThat(AnchorVerifier.isConsistent(next, Optional.of(recorded.getLast()))).isTrue();
+            assertThat(AnchorVerifier.isConsistent(next, Optional.of(recorded.getLast())))
+                    .isTrue();
         }
     }
 

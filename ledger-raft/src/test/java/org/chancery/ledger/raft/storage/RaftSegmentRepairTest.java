@@ -264,7 +264,8 @@ class RaftSegmentRepairTest {
     }
 
     private static Path openSegment(VoterDirectory voter) throws IOException {
-        Path log = new RaftGroupStorage(voter, new RaftMembership("chancery.test/main", List.of()).ledgerGroup()).logDirectory();
+        Path log = new RaftGroupStorage(voter, new RaftMembership("chancery.test/main", List.of()).ledgerGroup())
+                .logDirectory();
         try (Stream<Path> files = Files.list(log)) {
             return files.filter(found -> found.getFileName().toString().startsWith("log_inprogress"))
                     .findFirst()
