@@ -69,7 +69,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- Only so that it is built first: InboxBenchIT starts it. -->
+      <!-- InboxBenchIT starts it, on a database that must have its features' tables. -->
       <groupId>org.chancery</groupId>
       <artifactId>distribution</artifactId>
       <version>${project.version}</version>
@@ -77,8 +77,8 @@
       <scope>test</scope>
       <exclusions>
         <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
+          <groupId>org.chancery</groupId>
+          <artifactId>twin-console</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

@@ -154,7 +154,7 @@ final class LocalClusterFixture implements AutoCloseable {
         for (ProcessHandle child : cluster.children().toList()) {
             // ProcessHandle does not report command lines this long
             String command = Files.readString(Path.of("/proc", String.valueOf(child.pid()), "cmdline"));
-            if (command.contains("--server.port=" + (port + node))) {
+            if (command.contains("--port=" + (port + node))) {
                 return child;
             }
         }

@@ -116,7 +116,7 @@ final class CommandCodec {
             }
             return new Response(
                     decodeValue(json.path("result"), resultType),
-                    json.path("size").asLong());
+                    json.required("size").asLong());
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot decode the response from another node", e);
         }

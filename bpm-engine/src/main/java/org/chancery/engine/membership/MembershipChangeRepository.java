@@ -43,7 +43,7 @@ final class MembershipChangeRepository {
         registers.putIfAbsent(
                 PROPOSALS,
                 number,
-                toJson(Map.of(
+                JsonCodec.write(Map.of(
                         "list", String.valueOf(change.list()),
                         "person", step.by(),
                         "at", step.at().toString(),
@@ -91,7 +91,7 @@ final class MembershipChangeRepository {
 
     /** @return {@code false}, without changes, if it is already decided or another proposal changed the same list */
     boolean decide(Proposal change, boolean approved, Step step) {
-        String value = toJson(Map.of(
+        String value = JsonCodec.write(Map.of(
                 "ordered", String.valueOf(approved),
                 "person", step.by(),
                 "at", step.at().toString(),
@@ -104,9 +104,5 @@ final class MembershipChangeRepository {
 
     private static Step toStep(Map<String, String> value) {
         return new Step(value.get("person"), value.get("node"), Instant.parse(value.get("at")));
-    }
-
-    private static String toJson(Map<String, String> value) {
-        return JsonCodec.write(value);
     }
 }

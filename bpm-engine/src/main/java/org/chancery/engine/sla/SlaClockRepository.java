@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaService.Limit;
@@ -75,7 +76,7 @@ final class SlaClockRepository {
                                 + " PROMISED_TOLD_AT_ = ?, STATUTORY_TOLD_AT_ = ?, NEXT_AT_ = ? where CASE_NUMBER_ = ?",
                 history.from(),
                 JsonCodec.write(history.policy()),
-                JsonCodec.write(history.pauses()),
+                formatPauses(history.pauses()),
                 history.extended() ? 1 : 0,
                 dates.provisional() ? 1 : 0,
                 history.escalated().get(Limit.PROMISED),
@@ -150,5 +151,11 @@ final class SlaClockRepository {
 
     private static SlaPolicy parsePolicy(String text) {
         return JsonCodec.read(text, SlaPolicy.class);
+    }
+
+    private static String formatPauses(List<Pause> pauses) {
+        return pauses.stream()
+                .map(pause -> pause.reason() + " " + pause.from() + " " + pause.until())
+                .collect(Collectors.joining("\n"));
     }
 }

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -225,10 +224,11 @@ class LeaderForwarderTest {
                 .isInstanceOf(EngineException.UnknownOutcome.class);
     }
 
-    @Test
-    void unreadableResponseLeavesTheOutcomeUnknown() {
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"res", "{}"})
+    void unreadableResponseLeavesTheOutcomeUnknown(String response) {
         Standby members = new Standby();
-        members.connections.add(payload -> Arrays.copyOf(leader.handleRequest(payload), 5));
+        members.connections.add(payload -> response.getBytes(StandardCharsets.UTF_8));
 
         assertThatThrownBy(() -> forwarder(members).invoke(CLAIM)).isInstanceOf(EngineException.UnknownOutcome.class);
     }

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class RatingMessagesTest {
 
-    private static final Pattern KEY = Pattern.compile("\"((?:rat(?:e|ed|ing|ings)|scenario|nav)\\.[a-z.-]+[a-z])\"");
+    private static final Pattern KEY =
+            Pattern.compile("(?<!@Command\\()\"((?:rat(?:e|ed|ing|ings)|scenario|nav)\\.[a-z.-]+[a-z])\"");
     private static final Pattern PARAMETER = Pattern.compile("\\{[^}]+}");
 
     private final String name = new RatingsModule().messageBundles().getFirst();
