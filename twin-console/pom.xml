@@ -50,6 +50,12 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- Pinned, because the other dependencies ask for different versions -->
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>2.21.0</version>
+    </dependency>
+    <dependency>
       <!-- Sends notifications (ADR 0037); EPL-2.0, as an unmodified jar -->
       <groupId>org.eclipse.angus</groupId>
       <artifactId>angus-mail</artifactId>
