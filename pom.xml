@@ -69,8 +69,10 @@
 
     <!-- Tests are short and share few cores: the optimizing compiler would cost them more than it saves. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${test.memory} ${test.keys}</test.jvm>
-    <test.memory>-XX:+UseParallelGC -XX:MetaspaceSize=256m ${test.pages} "-Djava.io.tmpdir=${test.folder}"</test.memory>
+    <test.memory>${test.classes} -XX:+UseParallelGC -XX:MetaspaceSize=256m ${test.pages} "-Djava.io.tmpdir=${test.folder}"</test.memory>
     <test.pages/>
+    <!-- Each short test JVM loads tens of thousands of classes. DistributionIT runs the product with verification. -->
+    <test.classes>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.classes>
     <!-- ./chancery test names one in memory where there is room. -->
     <test.folder>${java.io.tmpdir}</test.folder>
     <!-- JVMs that share the classes of a module: one for each of the two cores that the suite is made for. -->

@@ -3,14 +3,18 @@ package org.chancery.console;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /** Dependency rules for the application module. */
-@AnalyzeClasses(packages = "org.chancery", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(
+        packages = "org.chancery",
+        importOptions = {ImportOption.DoNotIncludeTests.class, ConsoleArchitectureTest.WithoutTestJars.class})
 class ConsoleArchitectureTest {
 
     @ArchTest
@@ -56,4 +60,17 @@ class ConsoleArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.chancery.cli");
+
+    /** Covers every package of this module and of those below it, including root packages. */
+    @ArchTest
+    static final ArchRule PACKAGES_HAVE_NO_CYCLES =
+            slices().matching("org.(**)").should().beFreeOfCycles();
+
+    static final class WithoutTestJars implements ImportOption {
+
+        @Override
+        public boolean includes(Location location) {
+            return !location.contains("-tests.jar");
+        }
+    }
 }

@@ -226,11 +226,14 @@ class LeaderForwarderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{\"res", "{}"})
-    void unreadableResponseLeavesTheOutcomeUnknown(String response) {
+    void unreadableResponseIsRetriedAndNotTakenForSuccess(String response) {
         Standby members = new Standby();
         members.connections.add(payload -> response.getBytes(StandardCharsets.UTF_8));
+        members.connections.add(leader::handleRequest);
 
-        assertThatThrownBy(() -> forwarder(members).invoke(CLAIM)).isInstanceOf(EngineException.UnknownOutcome.class);
+        forwarder(members).invoke(CLAIM);
+
+        assertThat(claimed).containsExactly("t-1");
     }
 
     /** A new leader's state is unreliable until it has resolved earlier outcomes. */

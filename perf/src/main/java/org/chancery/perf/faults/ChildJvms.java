@@ -51,10 +51,11 @@ public final class ChildJvms {
         return List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + archive);
     }
 
-    /** Returns the key store and memory page options that the build passes to test JVMs; benchmarks set none. */
+    /** Returns the start-up options that the build passes to test JVMs; benchmarks set none. */
     private static List<String> inheritedOptions() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> option.matches("-Dkeystore.*|.*HugePages|-Xlog:pagesize.*"))
+                .filter(option ->
+                        option.matches("-Dkeystore.*|.*HugePages|-Xlog:pagesize.*|.*DiagnosticVM.*|.*Bytecode.*"))
                 .toList();
     }
 
