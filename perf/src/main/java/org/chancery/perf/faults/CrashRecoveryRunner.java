@@ -50,16 +50,11 @@ public final class CrashRecoveryRunner {
 
     /** @return the violations; empty if there are none */
     public List<String> run(int rounds) throws IOException, InterruptedException {
-        return run(rounds, List.of(Step.values()));
-    }
-
-    /** Kills the node at these steps in turn. */
-    List<String> run(int rounds, List<Step> steps) throws IOException, InterruptedException {
         long start = System.nanoTime();
         List<String> violations = new ArrayList<>();
         for (int round = 0; round < rounds && violations.isEmpty(); round++) {
             Path data = directory.resolve("data-" + round / ROUNDS_PER_DIRECTORY);
-            Step step = steps.get(round % steps.size());
+            Step step = Step.values()[round % Step.values().length];
             int occurrence = 1 + random.nextInt(MAX_OCCURRENCE);
             violations.addAll(runRound(data, round, step, occurrence));
             boolean last = round == rounds - 1 || (round + 1) % ROUNDS_PER_DIRECTORY == 0;

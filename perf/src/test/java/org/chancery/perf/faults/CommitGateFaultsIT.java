@@ -3,9 +3,7 @@ package org.chancery.perf.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.testkit.KeepInFastTier;
@@ -18,8 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Kills a node at every step of the commit gate, in its own JVM with a real quorum. Nothing may be lost or duplicated.
@@ -33,16 +29,11 @@ class CommitGateFaultsIT {
     @TempDir
     private Path directory;
 
-    /** Runs the even and the odd steps side by side, because a round mostly waits for an election. */
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1})
+    @Test
     @KeepInFastTier("I2: a command takes effect once, at whichever step of its commit the node is killed")
-    void oneKillAtEachStepLosesAndRepeatsNothing(int parity) throws Exception {
-        List<CommitFailpoints.Step> steps = Stream.of(CommitFailpoints.Step.values())
-                .filter(step -> step.ordinal() % 2 == parity)
-                .toList();
-
-        assertThat(new CrashRecoveryRunner(directory, TestSeed.get(), System.out).run(steps.size(), steps))
+    void oneKillAtEachStepLosesAndRepeatsNothing() throws Exception {
+        assertThat(new CrashRecoveryRunner(directory, TestSeed.get(), System.out)
+                        .run(CommitFailpoints.Step.values().length))
                 .isEmpty();
     }
 
