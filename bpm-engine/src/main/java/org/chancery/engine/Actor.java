@@ -1,5 +1,7 @@
 package org.chancery.engine;
 
+import java.util.stream.Stream;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -36,5 +38,22 @@ public record Actor(String personId, String organisation, Set<Role> roles, Set<S
 
     public boolean hasRole(Role role) {
         return roles.contains(role);
+    }
+
+
+    public boolean hasAnyRole(Role... candidates) {
+        return Stream.of(candidates).anyMatch(this::hasRole);
+    }
+
+    /**
+     * Returns the first of these roles that the user has.
+     *
+     * @throws EngineException.NotPermitted with this code if the user has none of them
+     */
+    public Role requireRole(String errorCode, Role... allowed) {
+        return Stream.of(allowed)
+                .filter(this::hasRole)
+                .findFirst()
+                .orElseThrow(() -> new EngineException.NotPermitted(errorCode, Map.of()));
     }
 }

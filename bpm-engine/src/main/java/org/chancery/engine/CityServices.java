@@ -1,8 +1,6 @@
 package org.chancery.engine;
 
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.chancery.engine.Actor.Role;
 
 /**
@@ -24,9 +22,6 @@ public record CityServices(
 
     /** @throws EngineException.NotPermitted unless the actor is a city operator, analyst, auditor or administrator */
     public static void requireReadAccess(Actor actor) {
-        if (Stream.of(Role.CITY_OPERATOR, Role.ANALYST, Role.AUDITOR, Role.ADMINISTRATOR)
-                .noneMatch(actor::hasRole)) {
-            throw new EngineException.NotPermitted("city.watchers-only", Map.of());
-        }
+        actor.requireRole("city.watchers-only", Role.CITY_OPERATOR, Role.ANALYST, Role.AUDITOR, Role.ADMINISTRATOR);
     }
 }

@@ -49,10 +49,7 @@ record OperationContext(
 
     /** @throws NotPermitted unless the actor is an administrator or process operator */
     static Role requireRole(Actor actor) {
-        return Stream.of(Role.ADMINISTRATOR, Role.PROCESS_OPERATOR)
-                .filter(actor::hasRole)
-                .findFirst()
-                .orElseThrow(() -> new NotPermitted("operation.role", Map.of()));
+        return actor.requireRole("operation.role", Role.ADMINISTRATOR, Role.PROCESS_OPERATOR);
     }
 
     /** Runs one transaction as this actor, retrying it after a concurrency conflict. */

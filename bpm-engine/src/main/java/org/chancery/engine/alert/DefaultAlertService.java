@@ -340,9 +340,7 @@ public final class DefaultAlertService implements AlertService {
     }
 
     private static void requireOperator(Actor actor) {
-        if (!actor.hasRole(Actor.Role.CITY_OPERATOR)) {
-            throw new NotPermitted("alert.operators-only", Map.of());
-        }
+        actor.requireRole("alert.operators-only", Actor.Role.CITY_OPERATOR);
     }
 
     private static InvalidInput invalid(String field, String code, Map<String, Object> details) {

@@ -135,10 +135,7 @@ public final class CaseAccessPolicy {
     }
 
     public static boolean canSeeAllCases(Actor actor) {
-        return actor.hasRole(Role.AUDITOR)
-                || actor.hasRole(Role.ADMINISTRATOR)
-                || actor.hasRole(Role.DATA_OFFICER)
-                || actor.hasRole(Role.PROCESS_OPERATOR);
+        return actor.hasAnyRole(Role.AUDITOR, Role.ADMINISTRATOR, Role.DATA_OFFICER, Role.PROCESS_OPERATOR);
     }
 
     private Set<String> shownByOpenTasks(Actor actor, CaseEntity file) {

@@ -81,9 +81,7 @@ public final class CaseStarter {
     }
 
     String start(Actor actor, String service, Map<String, Object> entered, String idempotencyKey) {
-        if (!actor.hasRole(Role.APPLICANT)) {
-            throw new NotPermitted("case.applicants-only", Map.of());
-        }
+        actor.requireRole("case.applicants-only", Role.APPLICANT);
         IdempotencyKey requestKey = IdempotencyKey.of(actor, service, entered, idempotencyKey);
         return duplicates.findCaseNumber(requestKey, entered).orElseGet(() -> {
             for (int attempt = 1; ; attempt++) {

@@ -13,7 +13,6 @@ import org.chancery.engine.CaseService;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.admin.ServiceSuspensionRepository;
 import org.chancery.engine.identity.CommandIdContext;
@@ -63,9 +62,7 @@ public final class DefaultCityCaseService implements CityCaseService {
 
     @Override
     public String open(Actor actor, String service, Map<String, Object> facts, String key) {
-        if (!actor.hasRole(Actor.Role.CITY_OPERATOR)) {
-            throw new EngineException.NotPermitted("city.openers-only", Map.of());
-        }
+        actor.requireRole("city.openers-only", Actor.Role.CITY_OPERATOR);
         if (facts.get("reason") instanceof String reason && !reason.isEmpty()) {
             reasonValidator.apply(reason); // it is stored in a table that erasure does not cover
         }

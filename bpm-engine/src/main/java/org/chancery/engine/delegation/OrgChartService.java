@@ -23,7 +23,7 @@ import org.chancery.engine.organisation.StaffRepository;
 record OrgChartService(OrganisationTransactions transactions) {
 
     OrgChart chart(Actor actor) {
-        boolean all = actor.hasRole(Role.ADMINISTRATOR) || actor.hasRole(Role.AUDITOR);
+        boolean all = actor.hasAnyRole(Role.ADMINISTRATOR, Role.AUDITOR);
         if (!all && TaskAssignment.departments(actor).isEmpty()) {
             throw new NotPermitted("person.not-staff", Map.of());
         }
@@ -122,9 +122,7 @@ record OrgChartService(OrganisationTransactions transactions) {
     }
 
     private void executeAsAdministrator(Actor actor, Function<Connection, BusinessTransition> command) {
-        if (!actor.hasRole(Role.ADMINISTRATOR)) {
-            throw new NotPermitted("person.chart-administrators", Map.of());
-        }
+        actor.requireRole("person.chart-administrators", Role.ADMINISTRATOR);
         transactions.record(actor, command);
     }
 

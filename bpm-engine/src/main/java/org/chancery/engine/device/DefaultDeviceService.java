@@ -14,7 +14,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CityServices;
@@ -49,7 +48,7 @@ public final class DefaultDeviceService implements DeviceService {
 
     @Override
     public void enrol(Actor actor, String ticket, List<String> ids, String gateway) {
-        requireRole(actor, "devices.administrators-only", Role.ADMINISTRATOR);
+        actor.requireRole("devices.administrators-only", Role.ADMINISTRATOR);
         SortedSet<String> sortedIds = validateIds(ids);
         secrets.create(ROOT_KEY_ID); // needs a separate quorum round, so do it before the transaction
         String ticketHash = ticketHash(actor, ticket);
@@ -76,7 +75,7 @@ public final class DefaultDeviceService implements DeviceService {
 
     @Override
     public Map<String, String> keys(Actor actor, String ticket) {
-        requireRole(actor, "devices.administrators-only", Role.ADMINISTRATOR);
+        actor.requireRole("devices.administrators-only", Role.ADMINISTRATOR);
         Map<String, String> keys = new LinkedHashMap<>();
         toCredentials(read(repository -> repository.findByTicketHash(ticketHash(actor, ticket))))
                 .forEach(credential -> credential
@@ -87,7 +86,7 @@ public final class DefaultDeviceService implements DeviceService {
 
     @Override
     public void revoke(Actor actor, List<String> ids) {
-        requireRole(actor, "devices.revokers-only", Role.ADMINISTRATOR, Role.CITY_OPERATOR);
+        actor.requireRole("devices.revokers-only", Role.ADMINISTRATOR, Role.CITY_OPERATOR);
         SortedSet<String> sortedIds = validateIds(ids);
         execute(actor, connection -> {
             DeviceRepository repository = new DeviceRepository(connection);
@@ -206,12 +205,6 @@ public final class DefaultDeviceService implements DeviceService {
     }
 
     private static void requireReadAccess(Actor actor) {
-        requireRole(actor, "devices.keepers-only", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.AUDITOR);
-    }
-
-    private static void requireRole(Actor actor, String errorCode, Role... roles) {
-        if (Stream.of(roles).noneMatch(actor::hasRole)) {
-            throw new NotPermitted(errorCode, Map.of());
-        }
+        actor.requireRole("devices.keepers-only", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.AUDITOR);
     }
 }

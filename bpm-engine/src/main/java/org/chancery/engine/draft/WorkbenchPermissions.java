@@ -1,6 +1,5 @@
 package org.chancery.engine.draft;
 
-import java.util.Map;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.NotPermitted;
@@ -12,9 +11,7 @@ public final class WorkbenchPermissions {
 
     /** @throws NotPermitted unless the actor is an analyst or an administrator */
     public static void requireWriteAccess(Actor actor) {
-        if (!actor.hasRole(Role.ANALYST) && !actor.hasRole(Role.ADMINISTRATOR)) {
-            throw new NotPermitted("workbench.analysts-only", Map.of());
-        }
+        actor.requireRole("workbench.analysts-only", Role.ANALYST, Role.ADMINISTRATOR);
     }
 
     /** @throws NotPermitted unless the actor may write, or is an auditor */

@@ -13,9 +13,7 @@ public final class ErasureApprovalPolicy {
     private ErasureApprovalPolicy() {}
 
     public static void requireOfficer(Actor actor) {
-        if (!actor.hasRole(Actor.Role.DATA_OFFICER)) {
-            throw new NotPermitted("erasure.officers-only", Map.of());
-        }
+        actor.requireRole("erasure.officers-only", Actor.Role.DATA_OFFICER);
     }
 
     public static void requireSecondPerson(Actor actor, Progress erasure) {

@@ -13,7 +13,6 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CityServices;
@@ -82,9 +81,7 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     @Override
     public List<Tenancy> tenancies(Actor actor, String device) {
-        requireRole(
-                actor,
-                "households.keepers-only",
+        actor.requireRole("households.keepers-only",
                 Role.ADMINISTRATOR,
                 Role.CITY_OPERATOR,
                 Role.AUDITOR,
@@ -124,7 +121,7 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     @Override
     public void moveIn(Actor actor, String device, int ending) {
-        requireRole(actor, "households.movers-only", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.DATA_OFFICER);
+        actor.requireRole("households.movers-only", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.DATA_OFFICER);
         runAs(actor, connection -> {
             List<Tenancy> all = tenancies(connection, device, false);
             if (!requireTenancy(all, ending).equals(all.getFirst())) {
@@ -231,12 +228,6 @@ public final class DefaultHouseholdService implements HouseholdService {
     private static void requireTwin(Actor actor) {
         if (!actor.equals(CityServices.TWIN)) {
             throw new NotPermitted("households.twin-only", Map.of());
-        }
-    }
-
-    private static void requireRole(Actor actor, String errorCode, Role... roles) {
-        if (Stream.of(roles).noneMatch(actor::hasRole)) {
-            throw new NotPermitted(errorCode, Map.of());
         }
     }
 }

@@ -164,9 +164,7 @@ final class InboxPreferenceStore {
     }
 
     private static void requireStaff(Actor actor) {
-        if (!actor.hasRole(Role.CLERK) && !actor.hasRole(Role.SUPERVISOR)) {
-            throw new NotPermitted("task.inbox-staff", Map.of());
-        }
+        actor.requireRole("task.inbox-staff", Role.CLERK, Role.SUPERVISOR);
     }
 
     private static boolean canRemove(Actor actor, StoredFilter stored) {

@@ -1,11 +1,9 @@
 package org.chancery.engine.membership;
 
 import java.util.List;
-import java.util.Map;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.ClusterNodeService;
-import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.SignedApproval;
@@ -16,9 +14,7 @@ public record DefaultClusterNodeService(MembershipApprovalService approvals, Clu
 
     @Override
     public Overview overview(Actor actor) {
-        if (!actor.hasRole(Role.ADMINISTRATOR) && !actor.hasRole(Role.AUDITOR)) {
-            throw new NotPermitted("nodes.administrators-only", Map.of());
-        }
+        actor.requireRole("nodes.administrators-only", Role.ADMINISTRATOR, Role.AUDITOR);
         return new Overview(true, members.membership().nodes(), approvals.listChanges(), approvals.version());
     }
 

@@ -204,9 +204,7 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
     }
 
     private static void requireAdministrator(Actor actor) {
-        if (!actor.hasRole(Role.ADMINISTRATOR)) {
-            throw new NotPermitted("nodes.administrators-only", Map.of());
-        }
+        actor.requireRole("nodes.administrators-only", Role.ADMINISTRATOR);
     }
 
     private static void rejectIfPresent(Optional<Rejection> rejection) {

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.RowRestoration;
 import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.cluster.RestorationService;
@@ -33,9 +32,7 @@ final class DefaultRestorationService implements RestorationService {
 
     @Override
     public void recordByAdministrator(Actor administrator, RowRestoration restoration) {
-        if (!administrator.hasRole(Actor.Role.ADMINISTRATOR)) {
-            throw new EngineException.NotPermitted("integrity.administrators-only", Map.of());
-        }
+        administrator.requireRole("integrity.administrators-only", Actor.Role.ADMINISTRATOR);
         transactions.runAs(
                 administrator,
                 connection -> insertIfAbsent(connection, restoration, "role", Actor.Role.ADMINISTRATOR.name()));

@@ -179,7 +179,7 @@ public final class DefaultReleaseService implements ReleaseService {
         return read(
                 actor,
                 repository -> blockUnless(
-                                actor.hasRole(Actor.Role.ANALYST) || actor.hasRole(Actor.Role.ADMINISTRATOR),
+                                actor.hasAnyRole(Actor.Role.ANALYST, Actor.Role.ADMINISTRATOR),
                                 "workbench.analysts-only")
                         .or(() -> preconditions.checkApproval(
                                 repository, actor, repository.get(id).release(), deployer.now())));

@@ -142,9 +142,7 @@ public final class DeniedDeploymentLog {
     }
 
     List<DeniedAttempt> latest(Actor actor) {
-        if (!actor.hasRole(Actor.Role.AUDITOR) && !actor.hasRole(Actor.Role.ADMINISTRATOR)) {
-            throw new NotPermitted("audit.auditors-only", Map.of());
-        }
+        actor.requireRole("audit.auditors-only", Actor.Role.AUDITOR, Actor.Role.ADMINISTRATOR);
         return transactions.run(connection -> query(connection, "order by AT_ desc, RECORD_ limit " + MAX_RESULTS));
     }
 

@@ -41,9 +41,7 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
 
     @Override
     public void addShard(Actor administrator, String name, Set<String> jurisdictions) {
-        if (!administrator.hasRole(Actor.Role.ADMINISTRATOR)) {
-            throw new EngineException.NotPermitted("shards.administrators-only", Map.of());
-        }
+        administrator.requireRole("shards.administrators-only", Actor.Role.ADMINISTRATOR);
         List<String> codes = jurisdictions.stream().sorted().toList();
         if (transactions.run(connection -> isNew(connection, name, codes))) {
             BusinessTransition added = addedTransition(name).with("jurisdictions", codes);

@@ -2,7 +2,6 @@ package org.chancery.engine.sla;
 
 import java.sql.Connection;
 import java.time.InstantSource;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -93,9 +92,7 @@ public record DefaultSlaService(
 
     @Override
     public Page list(Actor supervisor, Watchlist watchlist, int offset, int limit) {
-        if (!supervisor.hasRole(Actor.Role.SUPERVISOR)) {
-            throw new EngineException.NotPermitted("clock.supervisors-only", Map.of());
-        }
+        supervisor.requireRole("clock.supervisors-only", Actor.Role.SUPERVISOR);
         return transactions.run(connection ->
                 new SlaWatchlistQuery(connection, statusReader(connection)).page(supervisor, watchlist, offset, limit));
     }

@@ -76,7 +76,7 @@ record SlaPermissions(Actor actor, Set<String> groups, String applicant, Optiona
             return rejectUnless(false, "clock.none");
         }
         String office = history().policy().office();
-        boolean isStaff = actor.hasRole(Role.CLERK) || actor.hasRole(Role.SUPERVISOR);
+        boolean isStaff = actor.hasAnyRole(Role.CLERK, Role.SUPERVISOR);
         return isStaff && groups.contains(office)
                 ? rejectUnless(!actor.personId().equals(applicant), "clock.own-case")
                 : Optional.of(new NotPermitted("clock.other-office", Map.of("group", office)));

@@ -20,7 +20,7 @@ public record StatisticsScope(Optional<WorkScope> workScope) {
 
     /** Requires a transaction. */
     public static StatisticsScope of(Actor actor) {
-        if (actor.hasRole(Role.ANALYST) || actor.hasRole(Role.PROCESS_OPERATOR) || actor.hasRole(Role.AUDITOR)) {
+        if (actor.hasAnyRole(Role.ANALYST, Role.PROCESS_OPERATOR, Role.AUDITOR)) {
             return new StatisticsScope(Optional.empty());
         }
         if (actor.hasRole(Role.SUPERVISOR)) {

@@ -93,8 +93,7 @@ class DeviationItem extends Div {
     }
 
     private void showOpen() {
-        boolean authorised = CurrentUser.actor().hasRole(Actor.Role.AUDITOR)
-                || CurrentUser.actor().hasRole(Actor.Role.ADMINISTRATOR);
+        boolean authorised = CurrentUser.actor().hasAnyRole(Actor.Role.AUDITOR, Actor.Role.ADMINISTRATOR);
         finding.proposals().forEach(proposal -> {
             Div inset = new Div(reasonBlock(proposal));
             inset.addClassName("inset");

@@ -61,7 +61,7 @@ public class InterventionHistory extends Div {
         Anchor link = new Anchor("intervene?case=" + number);
         link.setText(link.getTranslation("intervene.title"));
         link.addClassName("action");
-        link.setVisible(user.hasRole(Actor.Role.PROCESS_OPERATOR) || user.hasRole(Actor.Role.ADMINISTRATOR));
+        link.setVisible(user.hasAnyRole(Actor.Role.PROCESS_OPERATOR, Actor.Role.ADMINISTRATOR));
         return link;
     }
 }

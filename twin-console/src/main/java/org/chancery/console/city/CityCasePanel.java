@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.chancery.console.city.CityViewLocation.Param;
 import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.shell.KeyValueList;
@@ -97,8 +96,7 @@ class CityCasePanel extends CityDetailPanel {
             }
         }
         // analysts may see the city, but not case details
-        if (Stream.of(Actor.Role.CITY_OPERATOR, Actor.Role.AUDITOR, Actor.Role.ADMINISTRATOR)
-                        .anyMatch(context.actor()::hasRole)
+        if (context.actor().hasAnyRole(Actor.Role.CITY_OPERATOR, Actor.Role.AUDITOR, Actor.Role.ADMINISTRATOR)
                 && number.matches("[\\w-]+")) {
             links.add(new Anchor("case/" + number, view.t("city.case.file")));
         }

@@ -146,8 +146,7 @@ class DraftCommentList extends EditorAnnotationList {
         });
         resolve.addClassNames("link", "resolve");
         resolve.setVisible(form.isVisible()
-                && (currentDraft.actor().hasRole(Actor.Role.ANALYST)
-                        || currentDraft.actor().hasRole(Actor.Role.ADMINISTRATOR)));
+                && (currentDraft.actor().hasAnyRole(Actor.Role.ANALYST, Actor.Role.ADMINISTRATOR)));
         return resolve;
     }
 

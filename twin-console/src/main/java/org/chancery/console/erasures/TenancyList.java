@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.chancery.console.shell.ConfirmationBanner;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
@@ -53,7 +52,7 @@ public class TenancyList extends Div {
         moveIn.addClassNames("action", "plain");
         feedback.getElement().setAttribute("tabindex", "-1");
         add(table, feedback);
-        if (Stream.of(Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.DATA_OFFICER).anyMatch(actor::hasRole)) {
+        if (actor.hasAnyRole(Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.DATA_OFFICER)) {
             add(moveIn);
         }
         refresh();

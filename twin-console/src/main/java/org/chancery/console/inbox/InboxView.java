@@ -95,7 +95,7 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
     }
 
     private static boolean isStaff() {
-        return CurrentUser.actor().hasRole(Role.CLERK) || CurrentUser.actor().hasRole(Role.SUPERVISOR);
+        return CurrentUser.actor().hasAnyRole(Role.CLERK, Role.SUPERVISOR);
     }
 
     /** Applicants get a different title: they do not claim tasks from a pool. */

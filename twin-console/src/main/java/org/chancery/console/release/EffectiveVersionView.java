@@ -102,7 +102,7 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
         }
         content.add(new H2(t("models.versions")), periodTable(service));
         Actor actor = CurrentUser.actor();
-        if (actor.hasRole(Actor.Role.AUDITOR) || actor.hasRole(Actor.Role.ADMINISTRATOR)) {
+        if (actor.hasAnyRole(Actor.Role.AUDITOR, Actor.Role.ADMINISTRATOR)) {
             content.add(new RejectedDeploymentsPanel(context, actor));
         }
     }

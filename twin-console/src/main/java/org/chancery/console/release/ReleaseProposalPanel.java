@@ -146,7 +146,7 @@ class ReleaseProposalPanel extends Div {
                 getTranslation("enact.migrated", progress.done(), progress.total(), progress.failed()),
                 getTranslation("enact.migrated.text"));
         banner.setId("enactment-progress");
-        if (draft.actor().hasRole(Actor.Role.AUDITOR) || draft.actor().hasRole(Actor.Role.ADMINISTRATOR)) {
+        if (draft.actor().hasAnyRole(Actor.Role.AUDITOR, Actor.Role.ADMINISTRATOR)) {
             banner.add(new Paragraph(new Anchor("batches", getTranslation("batches.title"))));
         }
         return banner;

@@ -35,7 +35,7 @@ abstract class AbstractReportView extends AbstractConsoleView implements BeforeE
 
     /** True if the engine limits this user to their own departments. */
     final boolean departmentScoped =
-            Stream.of(Role.ANALYST, Role.PROCESS_OPERATOR, Role.AUDITOR).noneMatch(CurrentUser.actor()::hasRole);
+            !CurrentUser.actor().hasAnyRole(Role.ANALYST, Role.PROCESS_OPERATOR, Role.AUDITOR);
 
     private final Div filters = new Div();
     private QueryParameters parameters = QueryParameters.empty();

@@ -34,7 +34,7 @@ public record WorkbenchContext(
 
     /** Returns whether the UI offers draft editing. The engine enforces permissions. */
     public static boolean canEdit(Actor actor) {
-        return actor.hasRole(Actor.Role.ANALYST) || actor.hasRole(Actor.Role.ADMINISTRATOR);
+        return actor.hasAnyRole(Actor.Role.ANALYST, Actor.Role.ADMINISTRATOR);
     }
 
     /** Describes a draft's current editor, or its state if it is not open. */

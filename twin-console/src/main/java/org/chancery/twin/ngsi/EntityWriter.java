@@ -35,7 +35,7 @@ final class EntityWriter {
     }
 
     static boolean canWrite(Actor actor) {
-        return actor.hasRole(Actor.Role.ADMINISTRATOR) || actor.hasRole(Actor.Role.CITY_OPERATOR);
+        return actor.hasAnyRole(Actor.Role.ADMINISTRATOR, Actor.Role.CITY_OPERATOR);
     }
 
     /** Runs the operation and commits its changes, unless it throws. */
