@@ -1,5 +1,6 @@
 package org.chancery.engine.admin;
 
+import static org.chancery.engine.identity.ApprovalPolicy.DEVIATION;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +33,10 @@ public record MigrationDeviationRecorder(CaseCertificationService certification,
                 .filter(one -> one.reason() == operation.reason())
                 .toList();
         List<OperationContext> others = proposed.stream()
-                .filter(one -> !one.actor().personId().equals(person))
+                .filter(one -> DEVIATION.isSecondPerson(operation.actor(), one.actor().personId()))
                 .toList();
         if (others.isEmpty()) {
-            throw new NotPermitted(proposed.isEmpty() ? "operation.no-ground" : "deviation.same-person", Map.of());
+            throw new NotPermitted(proposed.isEmpty() ? "operation.no-ground" : DEVIATION.samePersonCode(), Map.of());
         }
         if (operation.role() != Role.AUDITOR && others.stream().noneMatch(one -> one.role() == Role.AUDITOR)) {
             throw new NotPermitted("deviation.no-auditor", Map.of());

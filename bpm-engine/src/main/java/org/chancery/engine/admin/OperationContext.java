@@ -1,10 +1,9 @@
 package org.chancery.engine.admin;
 
+import org.chancery.engine.identity.ApprovalPolicy;
 import java.sql.Connection;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.NotPermitted;
@@ -39,12 +38,7 @@ record OperationContext(
      * @throws NotPermitted unless the actor may start such a batch; for deviations, the auditor role takes precedence
      */
     static Role requireRole(Actor actor, BatchAction action) {
-        return action.recordsDeviations()
-                ? Stream.of(Role.AUDITOR, Role.ADMINISTRATOR)
-                        .filter(actor::hasRole)
-                        .findFirst()
-                        .orElseThrow(() -> new NotPermitted("deviation.not-authorised", Map.of()))
-                : requireRole(actor);
+        return action.recordsDeviations() ? ApprovalPolicy.DEVIATION.requireRole(actor) : requireRole(actor);
     }
 
     /** @throws NotPermitted unless the actor is an administrator or process operator */

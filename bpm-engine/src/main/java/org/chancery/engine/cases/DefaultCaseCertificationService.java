@@ -1,11 +1,10 @@
 package org.chancery.engine.cases;
 
+import org.chancery.engine.identity.ApprovalPolicy;
 import java.sql.Connection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,8 +38,6 @@ import org.operaton.bpm.engine.impl.util.ClockUtil;
  * checkers decide which records count.
  */
 public final class DefaultCaseCertificationService implements CaseCertificationService {
-
-    private static final Set<Role> AUTHORISED = Set.of(Role.AUDITOR, Role.ADMINISTRATOR);
 
     private final TransactionRunner transactions;
     private final CaseAccessPolicy rights;
@@ -147,7 +144,7 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
 
     @Override
     public void propose(Actor actor, String caseNumber, FindingRef deviation, String reason) {
-        Role role = requireRole(actor);
+        Role role = ApprovalPolicy.DEVIATION.requireRole(actor);
         execute(
                 actor,
                 connection -> withVisibleCase(connection, actor, caseNumber, (tx, checked) -> {
@@ -173,7 +170,7 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
 
     @Override
     public void confirm(Actor actor, String caseNumber, FindingRef deviation, long proposal) {
-        Role role = requireRole(actor);
+        Role role = ApprovalPolicy.DEVIATION.requireRole(actor);
         execute(
                 actor,
                 connection -> withVisibleCase(connection, actor, caseNumber, (tx, checked) -> {
@@ -212,9 +209,7 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
     }
 
     private void requireIndependentConfirmer(Actor actor, Role role, Person proposer, FindingRef deviation) {
-        if (proposer.id().equals(actor.personId())) {
-            throw new NotPermitted("deviation.same-person", Map.of());
-        }
+        ApprovalPolicy.DEVIATION.requireSecondPerson(actor, proposer.id());
         if (role != Role.AUDITOR && proposer.role() != Role.AUDITOR) {
             throw new NotPermitted("deviation.no-auditor", Map.of());
         }
@@ -238,14 +233,6 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
             throw new AlreadyDone("deviation.recorded", Map.of());
         }
         return found;
-    }
-
-    /** Returns the authorised role. A user with both roles acts as an auditor. */
-    private static Role requireRole(Actor actor) {
-        return AUTHORISED.stream()
-                .filter(actor::hasRole)
-                .min(Comparator.comparing(role -> role == Role.AUDITOR ? 0 : 1))
-                .orElseThrow(() -> new NotPermitted("deviation.not-authorised", Map.of()));
     }
 
     private static Person toPerson(Actor actor, Role role) {

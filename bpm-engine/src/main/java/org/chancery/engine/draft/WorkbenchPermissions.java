@@ -1,5 +1,7 @@
 package org.chancery.engine.draft;
 
+import org.chancery.engine.identity.ApprovalPolicy;
+import java.util.List;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.NotPermitted;
@@ -7,11 +9,15 @@ import org.chancery.engine.EngineException.NotPermitted;
 /** Authorises access to the workbench. */
 public final class WorkbenchPermissions {
 
+    /** Whoever may edit drafts may also approve the releases of others. */
+    public static final ApprovalPolicy APPROVAL =
+            new ApprovalPolicy(List.of(Role.ADMINISTRATOR, Role.ANALYST), "workbench.analysts-only", "enactment.same-person");
+
     private WorkbenchPermissions() {}
 
     /** @throws NotPermitted unless the actor is an analyst or an administrator */
     public static void requireWriteAccess(Actor actor) {
-        actor.requireRole("workbench.analysts-only", Role.ANALYST, Role.ADMINISTRATOR);
+        APPROVAL.requireRole(actor);
     }
 
     /** @throws NotPermitted unless the actor may write, or is an auditor */

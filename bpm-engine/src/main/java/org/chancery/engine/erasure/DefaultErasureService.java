@@ -1,5 +1,6 @@
 package org.chancery.engine.erasure;
 
+import static org.chancery.engine.erasure.ErasureApprovalPolicy.APPROVAL;
 import java.sql.Connection;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -60,7 +61,7 @@ public final class DefaultErasureService implements ErasureService {
 
     @Override
     public List<DataSubject> dataSubjects(Actor actor, String caseNumber) {
-        ErasureApprovalPolicy.requireOfficer(actor);
+        APPROVAL.requireRole(actor);
         return transactions.run(connection -> {
             CaseEntity caseEntity = requireCase(connection, caseNumber);
             Map<String, String> chinese = models.texts(caseEntity.definitionId(), "zh-CN");
@@ -86,7 +87,7 @@ public final class DefaultErasureService implements ErasureService {
 
     @Override
     public List<AffectedDocument> affectedDocuments(Actor actor, String caseNumber, String personId) {
-        ErasureApprovalPolicy.requireOfficer(actor);
+        APPROVAL.requireRole(actor);
         return transactions.run(connection -> {
             CaseEntity caseEntity = requireCase(connection, caseNumber);
             Set<String> erased = subjects(connection, caseEntity).keysToErase(personId);
@@ -170,7 +171,7 @@ public final class DefaultErasureService implements ErasureService {
                     Erasure erasure = lockUndecided(connection, erasureId);
                     CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
                     if (!erasure.requestedBy().equals(actor.personId())) {
-                        ErasureApprovalPolicy.requireOfficer(actor);
+                        APPROVAL.requireRole(actor);
                         requireNotApplicant(actor, caseEntity);
                     }
                     new ErasureRepository(connection)
@@ -182,13 +183,13 @@ public final class DefaultErasureService implements ErasureService {
 
     @Override
     public Erasure confirm(Actor actor, String erasureId) {
-        ErasureApprovalPolicy.requireOfficer(actor);
+        APPROVAL.requireRole(actor);
         runAs(
                 actor,
                 () -> transactions.run(connection -> {
                     Erasure erasure = lockUndecided(connection, erasureId);
                     CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
-                    ErasureApprovalPolicy.requireSecondPerson(actor, erasure);
+                    APPROVAL.requireSecondPerson(actor, erasure.requestedBy());
                     requireNotApplicant(actor, caseEntity);
                     CaseDataSubjects subjects = subjects(connection, caseEntity);
                     subjects.require(erasure.person());
@@ -232,7 +233,7 @@ public final class DefaultErasureService implements ErasureService {
                     .orElseThrow(() -> new NotFound("erasure", erasureId));
             CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
             if (!List.of(erasure.requestedBy(), caseEntity.applicant()).contains(actor.personId())) {
-                ErasureApprovalPolicy.requireOfficer(actor);
+                APPROVAL.requireRole(actor);
             }
             return certificates.findLeaf(connection, erasure);
         });
@@ -261,7 +262,7 @@ public final class DefaultErasureService implements ErasureService {
         if (own) {
             throw new NotPermitted("erasure.own-case", Map.of());
         }
-        ErasureApprovalPolicy.requireOfficer(actor);
+        APPROVAL.requireRole(actor);
     }
 
     private CaseDataSubjects subjects(Connection connection, CaseEntity caseEntity) {

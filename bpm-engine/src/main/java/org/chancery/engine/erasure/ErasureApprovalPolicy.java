@@ -1,26 +1,20 @@
 package org.chancery.engine.erasure;
 
+import java.util.List;
+import org.chancery.engine.identity.ApprovalPolicy;
 import java.util.Map;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.AlreadyDone;
-import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ErasureService.Progress;
 import org.chancery.engine.ErasureService.State;
 
 /** Enforces that an erasure of any kind is decided once, by a data officer who did not request it. */
 public final class ErasureApprovalPolicy {
 
+    public static final ApprovalPolicy APPROVAL =
+            new ApprovalPolicy(List.of(Actor.Role.DATA_OFFICER), "erasure.officers-only", "erasure.second-person");
+
     private ErasureApprovalPolicy() {}
-
-    public static void requireOfficer(Actor actor) {
-        actor.requireRole("erasure.officers-only", Actor.Role.DATA_OFFICER);
-    }
-
-    public static void requireSecondPerson(Actor actor, Progress erasure) {
-        if (erasure.requestedBy().equals(actor.personId())) {
-            throw new NotPermitted("erasure.second-person", Map.of());
-        }
-    }
 
     /** @throws AlreadyDone if it was already decided */
     public static <E extends Progress> E requireUndecided(E erasure) {

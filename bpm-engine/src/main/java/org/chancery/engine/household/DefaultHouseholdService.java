@@ -1,5 +1,6 @@
 package org.chancery.engine.household;
 
+import static org.chancery.engine.erasure.ErasureApprovalPolicy.APPROVAL;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.time.Instant;
@@ -138,7 +139,7 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     @Override
     public String requestErasure(Actor actor, String device, int tenancy, LegalBasis reason) {
-        ErasureApprovalPolicy.requireOfficer(actor);
+        APPROVAL.requireRole(actor);
         if (reason == LegalBasis.RETENTION_ENDED) {
             throw new NotPermitted("households.retention-unstated", Map.of());
         }
@@ -162,16 +163,16 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     @Override
     public void declineErasure(Actor actor, String erasureId) {
-        ErasureApprovalPolicy.requireOfficer(actor);
+        APPROVAL.requireRole(actor);
         runAs(actor, connection -> decide(connection, requirePending(connection, erasureId), State.DECLINED, actor));
     }
 
     @Override
     public void confirmErasure(Actor actor, String erasureId) {
-        ErasureApprovalPolicy.requireOfficer(actor);
+        APPROVAL.requireRole(actor);
         runAs(actor, connection -> {
             Erasure erasure = requirePending(connection, erasureId);
-            ErasureApprovalPolicy.requireSecondPerson(actor, erasure);
+            APPROVAL.requireSecondPerson(actor, erasure.requestedBy());
             decide(connection, erasure, State.CONFIRMED, actor);
             if (erasure.tenancy() >= new TenancyRepository(connection).findLatest(erasure.device())) {
                 startTenancy(connection, erasure.device(), erasure.tenancy() + 1);
@@ -192,19 +193,19 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     @Override
     public Optional<Erasure> findErasure(Actor actor, String erasureId) {
-        ErasureApprovalPolicy.requireOfficer(actor);
+        APPROVAL.requireRole(actor);
         return erasureExecutor.findById(erasureId);
     }
 
     @Override
     public List<Erasure> erasures(Actor actor) {
-        ErasureApprovalPolicy.requireOfficer(actor);
+        APPROVAL.requireRole(actor);
         return transactions.run(connection -> new TenancyErasureRepository(connection).list());
     }
 
     @Override
     public Receipt certificate(Actor actor, String erasureId) {
-        ErasureApprovalPolicy.requireOfficer(actor);
+        APPROVAL.requireRole(actor);
         Leaf leaf = transactions
                 .run(connection -> new TenancyErasureRepository(connection).findRecordId(erasureId))
                 .flatMap(ledger::find)

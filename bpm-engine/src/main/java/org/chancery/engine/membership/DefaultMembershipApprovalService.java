@@ -1,5 +1,6 @@
 package org.chancery.engine.membership;
 
+import org.chancery.engine.identity.ApprovalPolicy;
 import java.sql.Connection;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -32,6 +33,9 @@ import org.chancery.ledger.SignedApproval;
  * {@code changes} and, for each person, a per-change pseudonym, the attesting node and its signature.
  */
 public final class DefaultMembershipApprovalService implements MembershipApprovalService {
+
+    private static final ApprovalPolicy APPROVAL =
+            new ApprovalPolicy(List.of(Role.ADMINISTRATOR), "nodes.administrators-only", "nodes.same-person");
 
     /** The maximum that a register accepts. A line with a certificate has about 500 characters. */
     private static final int MAX_LINE_LENGTH = 1_000;
@@ -79,7 +83,7 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
 
     @Override
     public SignedApproval signConfirmation(Actor actor, String number, List<String> changes) {
-        requireAdministrator(actor);
+        APPROVAL.requireRole(actor);
         MembershipChangeRepository.Proposal proposal =
                 transactions.run(connection -> requireProposal(new MembershipChangeRepository(connection), number));
         if (!proposal.change().changes().equals(changes)) {
@@ -90,13 +94,13 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
 
     @Override
     public SignedApproval signProposal(Actor actor, MembershipChange change) {
-        requireAdministrator(actor);
+        APPROVAL.requireRole(actor);
         return membership.propose(change, actor.personId());
     }
 
     @Override
     public String propose(Actor actor, MembershipChange change, SignedApproval approval) {
-        requireAdministrator(actor);
+        APPROVAL.requireRole(actor);
         if (change.changes().stream().anyMatch(line -> line.length() > MAX_LINE_LENGTH)) {
             throw toException(
                     new Rejection("unreadable", Map.of("line", change.text().substring(0, MAX_LINE_LENGTH))));
@@ -128,7 +132,7 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
 
     @Override
     public void decline(Actor actor, String number, String node) {
-        requireAdministrator(actor);
+        APPROVAL.requireRole(actor);
         runAs(actor, connection -> {
             MembershipChangeRepository repository = new MembershipChangeRepository(connection);
             MembershipChangeRepository.Proposal proposal = requireUndecided(repository, number);
@@ -144,13 +148,11 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
 
     @Override
     public void confirm(Actor actor, String number, SignedApproval approval) {
-        requireAdministrator(actor);
+        APPROVAL.requireRole(actor);
         runAs(actor, connection -> {
             MembershipChangeRepository repository = new MembershipChangeRepository(connection);
             MembershipChangeRepository.Proposal proposal = requireUndecided(repository, number);
-            if (proposal.step().by().equals(actor.personId())) {
-                throw toException(new Rejection("same-person", Map.of()));
-            }
+            APPROVAL.requireSecondPerson(actor, proposal.step().by());
             rejectIfPresent(membership.validate(proposal.change(), proposal.approval(), approval));
             rejectIfPresent(proposal.change().upgrade().flatMap(upgrader::validate)); // no row is locked yet
             decide(repository, proposal, true, step(actor, approval.member()));
@@ -201,10 +203,6 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
 
     private <T> T runAs(Actor actor, Function<Connection, T> work) {
         return transactions.runAs(actor, work);
-    }
-
-    private static void requireAdministrator(Actor actor) {
-        actor.requireRole("nodes.administrators-only", Role.ADMINISTRATOR);
     }
 
     private static void rejectIfPresent(Optional<Rejection> rejection) {

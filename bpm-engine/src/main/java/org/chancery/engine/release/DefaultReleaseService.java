@@ -1,5 +1,6 @@
 package org.chancery.engine.release;
 
+import static org.chancery.engine.draft.WorkbenchPermissions.APPROVAL;
 import static org.chancery.engine.release.ReleasePreconditions.blockUnless;
 import static org.chancery.engine.release.ReleasePreconditions.requireNone;
 
@@ -178,9 +179,7 @@ public final class DefaultReleaseService implements ReleaseService {
     public Optional<Blocker> approvalBlocker(Actor actor, String id) {
         return read(
                 actor,
-                repository -> blockUnless(
-                                actor.hasAnyRole(Actor.Role.ANALYST, Actor.Role.ADMINISTRATOR),
-                                "workbench.analysts-only")
+                repository -> blockUnless(APPROVAL.roles().stream().anyMatch(actor::hasRole), APPROVAL.roleCode())
                         .or(() -> preconditions.checkApproval(
                                 repository, actor, repository.get(id).release(), deployer.now())));
     }

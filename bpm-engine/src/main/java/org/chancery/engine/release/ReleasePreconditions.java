@@ -1,5 +1,6 @@
 package org.chancery.engine.release;
 
+import static org.chancery.engine.draft.WorkbenchPermissions.APPROVAL;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -98,14 +99,12 @@ record ReleasePreconditions(
         return blockUnless(release.state() == expected, "enactment.decided");
     }
 
-    /**
-     * Excludes the proposer and the author of any revision, even later ones. A user has one id for all sign-in methods
-     * (ADR 0034).
-     */
+    /** Excludes the proposer and the author of any revision, even later ones. */
     static Optional<Blocker> checkIndependentApprover(Connection connection, Actor actor, Release proposed) {
-        boolean author = new DraftRevisionRepository(connection)
-                .findAll(proposed.draft()).stream().anyMatch(saved -> saved.by().equals(actor.personId()));
-        return blockUnless(!author && !proposed.proposer().equals(actor.personId()), "enactment.same-person");
+        List<DraftService.Revision> revisions = new DraftRevisionRepository(connection).findAll(proposed.draft());
+        boolean independent = APPROVAL.isSecondPerson(actor, proposed.proposer())
+                && revisions.stream().allMatch(saved -> APPROVAL.isSecondPerson(actor, saved.by()));
+        return blockUnless(independent, APPROVAL.samePersonCode());
     }
 
     private static Optional<Blocker> checkDraft(Draft draft, Evidence evidence) {

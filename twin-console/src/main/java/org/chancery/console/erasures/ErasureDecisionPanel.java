@@ -1,5 +1,6 @@
 package org.chancery.console.erasures;
 
+import org.chancery.console.shell.ApprovalBar;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
@@ -77,13 +78,6 @@ class ErasureDecisionPanel extends Section {
         boolean ownRequest = erasure.requestedBy().equals(CurrentUser.actor().personId());
         NativeButton decline = new NativeButton(
                 getTranslation(ownRequest ? "erasures.withdraw" : "erasures.decline"), click -> execute(onDecline));
-        decline.addClassNames("action", "plain");
-        Div bar = new Div();
-        bar.addClassName("holding");
-        if (ownRequest) {
-            bar.add(new Paragraph(getTranslation("erasures.second")), decline);
-            return bar;
-        }
         NativeButton confirm = new NativeButton(getTranslation("erasures.confirm"));
         confirm.addClassNames("action", "primary");
         confirm.addClickListener(click -> {
@@ -91,8 +85,8 @@ class ErasureDecisionPanel extends Section {
             execute(onConfirm);
             confirm.setEnabled(true);
         });
-        bar.add(confirm, decline);
-        return new Div(new MessageBanner(MessageBanner.Kind.NOTE, getTranslation("erasures.final"), warning, bar));
+        Div bar = new ApprovalBar(ownRequest, getTranslation("erasures.second"), decline, confirm);
+        return ownRequest ? bar : new Div(new MessageBanner(MessageBanner.Kind.NOTE, getTranslation("erasures.final"), warning, bar));
     }
 
     private void execute(Runnable action) {

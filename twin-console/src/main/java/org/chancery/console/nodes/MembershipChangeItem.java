@@ -1,5 +1,6 @@
 package org.chancery.console.nodes;
 
+import org.chancery.console.shell.ApprovalBar;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
@@ -60,20 +61,10 @@ class MembershipChangeItem extends Div {
         NativeButton decline = new NativeButton(
                 getTranslation(ownProposal ? "nodes.withdraw" : "nodes.decline"),
                 click -> execute(() -> context.nodes().decline(CurrentUser.actor(), change.number())));
-        decline.addClassNames("action", "plain");
-        Div bar = new Div();
-        bar.addClassName("holding");
-        if (ownProposal) {
-            bar.add(
-                    new Paragraph(
-                            getTranslation("nodes.second", change.proposed().node())),
-                    decline);
-            return bar;
-        }
         NativeButton confirm = new NativeButton(getTranslation("nodes.confirm"), click -> confirm());
         confirm.addClassNames("action", "primary");
-        bar.add(password, confirm, decline);
-        return bar;
+        String waiting = getTranslation("nodes.second", change.proposed().node());
+        return new ApprovalBar(ownProposal, waiting, decline, password, confirm);
     }
 
     private void confirm() {
