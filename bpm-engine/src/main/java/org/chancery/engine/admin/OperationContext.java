@@ -10,7 +10,6 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ProcessAdminService.BatchAction;
 import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 
@@ -48,12 +47,7 @@ record OperationContext(
 
     /** Runs one transaction as this actor, retrying it after a concurrency conflict. */
     void execute(TransactionRunner transactions, Consumer<Connection> action) {
-        ActorContext.runAs(
-                actor,
-                () -> transactions.runWithRetry(connection -> {
-                    action.accept(connection);
-                    return this;
-                }));
+        transactions.executeWithRetry(actor, action);
     }
 
     /** Adds the transition, with role and reason, to the current transaction's record. */

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
@@ -21,8 +20,6 @@ import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.RecordId;
-import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 
@@ -301,17 +298,10 @@ public final class DefaultAlertService implements AlertService {
      * @return the record id
      */
     private String record(Actor actor, String subject, Optional<String> alert, Consumer<AlertEventRecorder> step) {
-        UUID record = CommandIdContext.next().orElseGet(UUID::randomUUID);
-        String id = RecordId.format(record);
         Lock lock = locks.get(Math.floorMod(subject.hashCode(), locks.size()));
         lock.lock();
         try {
-            return CommandIdContext.runWith(
-                    record,
-                    () -> transactions.runAs(actor, connection -> {
-                        step.accept(new AlertEventRecorder(connection, actor, alert.orElse(id), clock.instant()));
-                        return id;
-                    }));
+            return transactions.executeWithId(actor, (connection, id) -> step.accept(new AlertEventRecorder(connection, actor, alert.orElse(id), clock.instant())));
         } finally {
             lock.unlock();
         }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
@@ -21,7 +20,6 @@ import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.conformance.CaseConformance;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseLeafRepository;
@@ -145,7 +143,7 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
     @Override
     public void propose(Actor actor, String caseNumber, FindingRef deviation, String reason) {
         Role role = ApprovalPolicy.DEVIATION.requireRole(actor);
-        execute(
+        transactions.executeWithRetry(
                 actor,
                 connection -> withVisibleCase(connection, actor, caseNumber, (tx, checked) -> {
                     requireOpenDeviation(tx, actor, checked, deviation);
@@ -171,7 +169,7 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
     @Override
     public void confirm(Actor actor, String caseNumber, FindingRef deviation, long proposal) {
         Role role = ApprovalPolicy.DEVIATION.requireRole(actor);
-        execute(
+        transactions.executeWithRetry(
                 actor,
                 connection -> withVisibleCase(connection, actor, caseNumber, (tx, checked) -> {
                     CheckerFinding found = requireOpenDeviation(tx, actor, checked, deviation);
@@ -241,15 +239,6 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
                 actor.organisation(),
                 role,
                 ClockUtil.getCurrentTime().toInstant());
-    }
-
-    private void execute(Actor actor, Consumer<Connection> command) {
-        ActorContext.runAs(
-                actor,
-                () -> transactions.runWithRetry(connection -> {
-                    command.accept(connection);
-                    return true;
-                }));
     }
 
     /** Applies a function to a visible case. A case hidden from the user is reported as not found. */

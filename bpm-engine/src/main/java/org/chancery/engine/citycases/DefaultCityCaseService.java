@@ -6,16 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.RecordId;
 import org.chancery.engine.admin.ServiceSuspensionRepository;
-import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
@@ -67,13 +64,7 @@ public final class DefaultCityCaseService implements CityCaseService {
             reasonValidator.apply(reason); // it is stored in a table that erasure does not cover
         }
         ServiceSuspensionRepository.requireNotSuspended(shard, transactions, service);
-        UUID record = CommandIdContext.next().orElseGet(UUID::randomUUID);
-        return CommandIdContext.runWith(
-                record,
-                () -> transactions.runAs(actor, connection -> {
-                    starter.open(connection, service, facts, key);
-                    return RecordId.format(record);
-                }));
+        return transactions.executeWithId(actor, (connection, id) -> starter.open(connection, service, facts, key));
     }
 
     @Override

@@ -194,10 +194,7 @@ public final class DefaultDeviceService implements DeviceService {
 
     /** Synchronised so that changes commit in sequence order and the twin misses none. */
     private synchronized void execute(Actor actor, Consumer<Connection> change) {
-        transactions.runAs(actor, connection -> {
-            change.accept(connection);
-            return true;
-        });
+        transactions.execute(actor, change);
     }
 
     private <T> T read(Function<DeviceRepository, T> query) {

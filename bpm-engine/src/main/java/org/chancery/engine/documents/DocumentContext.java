@@ -14,7 +14,6 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
@@ -91,19 +90,15 @@ record DocumentContext(
 
     /** Returns the record id for the current command. */
     static UUID commandId() {
-        return CommandIdContext.next().orElseGet(UUID::randomUUID);
+        return CommandIdContext.nextOrRandom();
     }
 
     /** Runs a transaction as the actor. If it changes anything, its record gets this id. */
     void runAs(Actor actor, UUID id, Consumer<Connection> change) {
-        CommandIdContext.runWith(
-                id,
-                () -> ActorContext.runAs(
-                        actor,
-                        () -> transactions.runWithRetry(connection -> {
-                            change.accept(connection);
-                            return id;
-                        })));
+        CommandIdContext.runWith(id, () -> {
+            transactions.executeWithRetry(actor, change);
+            return id;
+        });
     }
 
     /** Records an action without revealing the case, which appears only in the private part. */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
@@ -18,10 +17,8 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
-import org.chancery.engine.RecordId;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -79,7 +76,7 @@ public record DefaultDraftService(
             ModelFiles files) {
         String validTitle = DraftValidator.requireText(title, MAX_NAME_LENGTH);
         DraftValidator.validateFiles(files);
-        return executeWithId(actor, (connection, id) -> {
+        return transactions.executeWithId(actor, (connection, id) -> {
             DraftRepository drafts = new DraftRepository(connection);
             DraftValidator.requireAtMost(
                     drafts.findOpen().size() + 1, DraftValidator.MAX_OPEN_DRAFTS, "workbench.too-many-drafts");
@@ -168,7 +165,7 @@ public record DefaultDraftService(
         WorkbenchPermissions.requireReadAccess(actor);
         String validText = DraftValidator.requireText(text, MAX_COMMENT_LENGTH);
         DraftValidator.requireAtMost(element.length(), DraftValidator.MAX_ID_LENGTH, "workbench.text-length");
-        return executeWithId(actor, (connection, id) -> {
+        return transactions.executeWithId(actor, (connection, id) -> {
             Draft open = new DraftRepository(connection).lockOpen(draft);
             if (!new DraftRevisionRepository(connection)
                     .files(open.latestRevision())
@@ -264,28 +261,7 @@ public record DefaultDraftService(
 
     private void write(Actor actor, Consumer<Connection> change) {
         WorkbenchPermissions.requireWriteAccess(actor);
-        execute(actor, change);
-    }
-
-    private interface Creation {
-        void create(Connection connection, String id);
-    }
-
-    /** @return the id of the record, which is also the id of the created item */
-    private String executeWithId(Actor actor, Creation creation) {
-        UUID record = CommandIdContext.next().orElseGet(UUID::randomUUID);
-        String id = RecordId.format(record);
-        return CommandIdContext.runWith(record, () -> {
-            execute(actor, connection -> creation.create(connection, id));
-            return id;
-        });
-    }
-
-    private void execute(Actor actor, Consumer<Connection> change) {
-        transactions.runAs(actor, connection -> {
-            change.accept(connection);
-            return true;
-        });
+        transactions.execute(actor, change);
     }
 
     private BusinessTransition transition(String type, String draft) {

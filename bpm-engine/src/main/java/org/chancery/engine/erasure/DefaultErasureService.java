@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
@@ -20,7 +18,6 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.documents.DocumentErasurePreview;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
@@ -101,43 +98,41 @@ public final class DefaultErasureService implements ErasureService {
     @Override
     public String request(
             Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds) {
-        return runAs(
-                actor,
-                () -> transactions.run(connection -> {
-                    CaseEntity caseEntity = requireCase(connection, caseNumber);
-                    requireCanRequest(actor, caseEntity, personId);
-                    ErasureRepository erasures = new ErasureRepository(connection);
-                    erasures.lockCase(caseNumber);
-                    CaseDataSubjects subjects = subjects(connection, caseEntity);
-                    subjects.require(personId);
-                    if (subjects.isErased(personId)) {
-                        throw new AlreadyDone("erasure.done-already", Map.of());
-                    }
-                    if (!erasures.findNotDeclined(caseNumber, personId).isEmpty()) {
-                        throw new AlreadyDone("erasure.asked-already", Map.of());
-                    }
-                    Set<HoldKind> overridden =
-                            overriddenHolds(actor, connection, caseEntity, personId, legalBasis, overrideHolds);
-                    Erasure requested = new Erasure(
-                            RecordId.format(CommandIdContext.next().orElseGet(UUID::randomUUID)),
-                            caseNumber,
-                            personId,
-                            Set.of(),
-                            legalBasis,
-                            overridden,
-                            State.REQUESTED,
-                            actor.personId(),
-                            clock.instant().truncatedTo(ChronoUnit.MILLIS),
-                            "",
-                            Optional.empty(),
-                            Optional.empty(),
-                            List.of(),
-                            List.of());
-                    erasures.insert(requested);
-                    new ErasureEventRecorder(connection, caseEntity)
-                            .recordRequest(requested, subjects.keysToErase(personId));
-                    return requested.id();
-                }));
+        return transactions.runAs(actor, connection -> {
+            CaseEntity caseEntity = requireCase(connection, caseNumber);
+            requireCanRequest(actor, caseEntity, personId);
+            ErasureRepository erasures = new ErasureRepository(connection);
+            erasures.lockCase(caseNumber);
+            CaseDataSubjects subjects = subjects(connection, caseEntity);
+            subjects.require(personId);
+            if (subjects.isErased(personId)) {
+                throw new AlreadyDone("erasure.done-already", Map.of());
+            }
+            if (!erasures.findNotDeclined(caseNumber, personId).isEmpty()) {
+                throw new AlreadyDone("erasure.asked-already", Map.of());
+            }
+            Set<HoldKind> overridden =
+                    overriddenHolds(actor, connection, caseEntity, personId, legalBasis, overrideHolds);
+            Erasure requested = new Erasure(
+                    RecordId.format(CommandIdContext.nextOrRandom()),
+                    caseNumber,
+                    personId,
+                    Set.of(),
+                    legalBasis,
+                    overridden,
+                    State.REQUESTED,
+                    actor.personId(),
+                    clock.instant().truncatedTo(ChronoUnit.MILLIS),
+                    "",
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    List.of());
+            erasures.insert(requested);
+            new ErasureEventRecorder(connection, caseEntity)
+                    .recordRequest(requested, subjects.keysToErase(personId));
+            return requested.id();
+        });
     }
 
     /**
@@ -165,46 +160,40 @@ public final class DefaultErasureService implements ErasureService {
 
     @Override
     public void decline(Actor actor, String erasureId) {
-        runAs(
-                actor,
-                () -> transactions.run(connection -> {
-                    Erasure erasure = lockUndecided(connection, erasureId);
-                    CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
-                    if (!erasure.requestedBy().equals(actor.personId())) {
-                        APPROVAL.requireRole(actor);
-                        requireNotApplicant(actor, caseEntity);
-                    }
-                    new ErasureRepository(connection)
-                            .markDecided(erasureId, State.DECLINED, actor.personId(), clock.instant(), Set.of());
-                    new ErasureEventRecorder(connection, caseEntity).recordDecline(erasure, actor.personId());
-                    return erasureId;
-                }));
+        transactions.execute(actor, connection -> {
+            Erasure erasure = lockUndecided(connection, erasureId);
+            CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
+            if (!erasure.requestedBy().equals(actor.personId())) {
+                APPROVAL.requireRole(actor);
+                requireNotApplicant(actor, caseEntity);
+            }
+            new ErasureRepository(connection)
+                    .markDecided(erasureId, State.DECLINED, actor.personId(), clock.instant(), Set.of());
+            new ErasureEventRecorder(connection, caseEntity).recordDecline(erasure, actor.personId());
+        });
     }
 
     @Override
     public Erasure confirm(Actor actor, String erasureId) {
         APPROVAL.requireRole(actor);
-        runAs(
-                actor,
-                () -> transactions.run(connection -> {
-                    Erasure erasure = lockUndecided(connection, erasureId);
-                    CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
-                    APPROVAL.requireSecondPerson(actor, erasure.requestedBy());
-                    requireNotApplicant(actor, caseEntity);
-                    CaseDataSubjects subjects = subjects(connection, caseEntity);
-                    subjects.require(erasure.person());
-                    List<CaseEntity> affected = ErasureHoldPolicy.affectedCases(
-                            new CaseRepository(connection), caseEntity, erasure.person());
-                    holds.requireValidBasis(erasure.legalBasis(), affected);
-                    ErasureHoldPolicy.requireOverridden(
-                            holds.findHolds(affected), ErasureHoldPolicy.overriddenBy(erasure, affected));
-                    Set<String> resolved = subjects.keysToErase(erasure.person());
-                    new ErasureRepository(connection)
-                            .markDecided(erasureId, State.CONFIRMED, actor.personId(), clock.instant(), resolved);
-                    new ErasureEventRecorder(connection, caseEntity)
-                            .recordConfirmation(erasure, actor.personId(), resolved);
-                    return erasureId;
-                }));
+        transactions.execute(actor, connection -> {
+            Erasure erasure = lockUndecided(connection, erasureId);
+            CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
+            APPROVAL.requireSecondPerson(actor, erasure.requestedBy());
+            requireNotApplicant(actor, caseEntity);
+            CaseDataSubjects subjects = subjects(connection, caseEntity);
+            subjects.require(erasure.person());
+            List<CaseEntity> affected = ErasureHoldPolicy.affectedCases(
+                    new CaseRepository(connection), caseEntity, erasure.person());
+            holds.requireValidBasis(erasure.legalBasis(), affected);
+            ErasureHoldPolicy.requireOverridden(
+                    holds.findHolds(affected), ErasureHoldPolicy.overriddenBy(erasure, affected));
+            Set<String> resolved = subjects.keysToErase(erasure.person());
+            new ErasureRepository(connection)
+                    .markDecided(erasureId, State.CONFIRMED, actor.personId(), clock.instant(), resolved);
+            new ErasureEventRecorder(connection, caseEntity)
+                    .recordConfirmation(erasure, actor.personId(), resolved);
+        });
         executor.tryExecute(erasureId);
         return transactions.run(connection -> new ErasureRepository(connection)
                 .findById(erasureId)
@@ -238,10 +227,6 @@ public final class DefaultErasureService implements ErasureService {
             return certificates.findLeaf(connection, erasure);
         });
         return certificates.receipt(leaf);
-    }
-
-    private static <T> T runAs(Actor actor, Supplier<T> command) {
-        return ActorContext.runAs(actor, command);
     }
 
     /** @throws AlreadyDone if it was already decided */

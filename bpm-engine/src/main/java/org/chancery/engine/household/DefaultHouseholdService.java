@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
@@ -143,7 +142,7 @@ public final class DefaultHouseholdService implements HouseholdService {
         if (reason == LegalBasis.RETENTION_ENDED) {
             throw new NotPermitted("households.retention-unstated", Map.of());
         }
-        String id = RecordId.format(CommandIdContext.next().orElseGet(UUID::randomUUID));
+        String id = RecordId.format(CommandIdContext.nextOrRandom());
         byte[] salt = new byte[SALT_LENGTH];
         random.nextBytes(salt);
         runAs(actor, connection -> {
@@ -220,10 +219,7 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     /** Synchronised, because a device's first tenancy has no row to lock. */
     private synchronized void runAs(Actor actor, Consumer<Connection> change) {
-        transactions.runAs(actor, connection -> {
-            change.accept(connection);
-            return true;
-        });
+        transactions.execute(actor, change);
     }
 
     private static void requireTwin(Actor actor) {

@@ -40,6 +40,12 @@ public final class CommandIdContext {
                 .map(command -> command.id);
     }
 
+    /** Returns the id for the command's next record, or a new id if there is none. */
+    public static UUID nextOrRandom() {
+        return next().orElseGet(UUID::randomUUID);
+    }
+
+
     /** Marks the id as used, so further records of the command get their own ids. */
     public static void markCommitted(UUID record) {
         CommandIdContext command = CURRENT.get();

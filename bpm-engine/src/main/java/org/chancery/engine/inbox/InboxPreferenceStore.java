@@ -208,10 +208,9 @@ final class InboxPreferenceStore {
     }
 
     private void record(Actor actor, BusinessTransition transition, Consumer<Connection> change) {
-        transactions.runAs(actor, connection -> {
+        transactions.execute(actor, connection -> {
             change.accept(connection);
             CaseEventRecorder.annotate(connection, transition);
-            return transition;
         });
     }
 

@@ -88,7 +88,7 @@ public final class DefaultLoginService implements LoginService {
         new CaseKeyProvider(keys).requireNotErased(actor.personId());
         LoginCipher cipher = LoginCipher.withKeysFor(keys, Stream.of(actor.personId()));
         Passkey passkey = new Passkey(id, actor.personId(), name, credential, clock.instant(), Optional.empty());
-        transactions.runAs(actor, connection -> {
+        transactions.execute(actor, connection -> {
             PasskeyRepository passkeys = new PasskeyRepository(connection, cipher);
             if (passkeys.exists(id)) {
                 throw new EngineException.AlreadyDone("passkey.known", Map.of());
@@ -98,18 +98,16 @@ public final class DefaultLoginService implements LoginService {
             }
             passkeys.add(passkey);
             recordTransition(connection, transition("passkey-added"));
-            return true;
         });
     }
 
     @Override
     public void removePasskey(Actor actor, String id) {
-        transactions.runAs(actor, connection -> {
+        transactions.execute(actor, connection -> {
             if (!new PasskeyRepository(connection, new LoginCipher(keys)).remove(actor.personId(), id)) {
                 throw new EngineException.NotFound("passkey", id);
             }
             recordTransition(connection, transition("passkey-removed"));
-            return true;
         });
     }
 

@@ -1,13 +1,11 @@
 package org.chancery.engine.membership;
 
 import org.chancery.engine.identity.ApprovalPolicy;
-import java.sql.Connection;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.ClusterNodeService.ChangeRequest;
@@ -107,7 +105,7 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
         }
         rejectIfPresent(membership.validate(change));
         rejectIfPresent(change.upgrade().flatMap(upgrader::validate));
-        return runAs(actor, connection -> {
+        return transactions.runAs(actor, connection -> {
             String number = new MembershipChangeRepository(connection)
                     .propose(change, step(actor, approval.member()), approval);
             CaseEventRecorder.annotate(
@@ -133,7 +131,7 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
     @Override
     public void decline(Actor actor, String number, String node) {
         APPROVAL.requireRole(actor);
-        runAs(actor, connection -> {
+        transactions.execute(actor, connection -> {
             MembershipChangeRepository repository = new MembershipChangeRepository(connection);
             MembershipChangeRepository.Proposal proposal = requireUndecided(repository, number);
             decide(repository, proposal, false, step(actor, node));
@@ -142,14 +140,13 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
                     transition("nodes-declined")
                             .with("list", String.valueOf(proposal.change().list()))
                             .with("proposed", proposal.approval().toFields()));
-            return number;
         });
     }
 
     @Override
     public void confirm(Actor actor, String number, SignedApproval approval) {
         APPROVAL.requireRole(actor);
-        runAs(actor, connection -> {
+        transactions.execute(actor, connection -> {
             MembershipChangeRepository repository = new MembershipChangeRepository(connection);
             MembershipChangeRepository.Proposal proposal = requireUndecided(repository, number);
             APPROVAL.requireSecondPerson(actor, proposal.step().by());
@@ -165,7 +162,6 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
             members.forEach(approved::with);
             CaseEventRecorder.annotate(connection, approved);
             proposal.change().upgrade().ifPresent(version -> upgrader.upgradeTo(connection, version));
-            return number;
         });
     }
 
@@ -199,10 +195,6 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
 
     private BusinessTransition transition(String type) {
         return new BusinessTransition(type, clock.instant()).with("role", Role.ADMINISTRATOR.name());
-    }
-
-    private <T> T runAs(Actor actor, Function<Connection, T> work) {
-        return transactions.runAs(actor, work);
     }
 
     private static void rejectIfPresent(Optional<Rejection> rejection) {

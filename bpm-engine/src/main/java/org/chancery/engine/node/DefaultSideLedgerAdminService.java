@@ -45,13 +45,12 @@ final class DefaultSideLedgerAdminService implements SideLedgerAdminService, Run
         Actor.Role role = ownJournal ? Actor.Role.CITY_OPERATOR : Actor.Role.ADMINISTRATOR;
         BusinessTransition added =
                 transition(SideLedgerService.ADDED, describe(name)).with("role", role.name());
-        transactions.runAs(actor, connection -> {
+        transactions.execute(actor, connection -> {
             boolean inserted =
                     new RegisterRepository(connection).putIfAbsent(DefaultShardCoordinator.LEDGERS, name, "added");
             if (inserted) {
                 CaseEventRecorder.annotate(connection, added);
             }
-            return inserted;
         });
     }
 

@@ -1,5 +1,10 @@
 package org.chancery.engine.persistence;
 
+import java.util.function.Consumer;
+import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.RecordId;
+import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.sql.Connection;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +54,38 @@ public final class TransactionRunner {
     public <T> T runAs(Actor actor, Function<Connection, T> block) {
         return ActorContext.runAs(actor, () -> run(block));
     }
+
+    /** Like {@link #runAs}, for a block without a result. */
+    public void execute(Actor actor, Consumer<Connection> block) {
+        runAs(actor, withoutResult(block));
+    }
+
+    /** Like {@link #execute}, with the retries of {@link #runWithRetry}. */
+    public void executeWithRetry(Actor actor, Consumer<Connection> block) {
+        ActorContext.runAs(actor, () -> runWithRetry(withoutResult(block)));
+    }
+
+    /**
+     * Like {@link #execute}, and the block receives the id of its record in advance, to use for what it creates.
+     *
+     * @return that id
+     */
+    public String executeWithId(Actor actor, BiConsumer<Connection, String> block) {
+        UUID record = CommandIdContext.nextOrRandom();
+        String id = RecordId.format(record);
+        return CommandIdContext.runWith(record, () -> {
+            execute(actor, connection -> block.accept(connection, id));
+            return id;
+        });
+    }
+
+    private static Function<Connection, Void> withoutResult(Consumer<Connection> block) {
+        return connection -> {
+            block.accept(connection);
+            return null;
+        };
+    }
+
 
     /**
      * Like {@link #run}, with up to ten attempts on optimistic locking conflicts, e.g. when concurrently completed

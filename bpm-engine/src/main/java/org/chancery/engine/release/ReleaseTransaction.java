@@ -7,7 +7,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
@@ -17,7 +16,6 @@ import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.draft.DraftRepository;
 import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.AppendResult;
@@ -37,15 +35,10 @@ record ReleaseTransaction(Connection connection, Ledger ledger, Actor actor, Ins
             InstantSource clock,
             Actor actor,
             Consumer<ReleaseTransaction> work) {
-        UUID record = CommandIdContext.next().orElseGet(UUID::randomUUID);
-        String id = RecordId.format(record);
-        return CommandIdContext.runWith(
-                record,
-                () -> transactions.runAs(actor, connection -> {
-                    Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-                    work.accept(new ReleaseTransaction(connection, ledger, actor, now, id));
-                    return id;
-                }));
+        return transactions.executeWithId(actor, (connection, id) -> {
+            Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+            work.accept(new ReleaseTransaction(connection, ledger, actor, now, id));
+        });
     }
 
     static Role role(Actor actor) {

@@ -13,7 +13,6 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaService;
 import org.chancery.engine.authorization.CaseAccessPolicy;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseExtension;
@@ -75,19 +74,16 @@ public record DefaultSlaService(
             String number,
             Function<SlaPermissions, Optional<EngineException>> check,
             BiConsumer<CaseSlaClock, BusinessCalendar> command) {
-        ActorContext.runAs(
-                actor,
-                () -> transactions.runWithRetry(connection -> {
-                    CaseEntity caseEntity = requireVisible(connection, actor, number);
-                    CaseSlaClock caseClock = new CaseSlaClock(connection, number, caseEntity.rootId(), clock.instant());
-                    check.apply(SlaPermissions.of(connection, actor, caseEntity, caseClock.stored(), caseClock.now()))
-                            .ifPresent(rejection -> {
-                                throw rejection;
-                            });
-                    command.accept(caseClock, calendar.orElseThrow());
-                    CaseExtension.installed().forEach(module -> module.onCaseChanged(number, clock));
-                    return number;
-                }));
+        transactions.executeWithRetry(actor, connection -> {
+            CaseEntity caseEntity = requireVisible(connection, actor, number);
+            CaseSlaClock caseClock = new CaseSlaClock(connection, number, caseEntity.rootId(), clock.instant());
+            check.apply(SlaPermissions.of(connection, actor, caseEntity, caseClock.stored(), caseClock.now()))
+                    .ifPresent(rejection -> {
+                        throw rejection;
+                    });
+            command.accept(caseClock, calendar.orElseThrow());
+            CaseExtension.installed().forEach(module -> module.onCaseChanged(number, clock));
+        });
     }
 
     @Override

@@ -20,7 +20,6 @@ import org.chancery.engine.UserTaskService;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
@@ -245,17 +244,14 @@ public final class DefaultUserTaskService implements UserTaskService {
     /** Runs a command in one transaction, and translates a lost race into an error that names the other user. */
     private void execute(Actor actor, String taskId, Consumer<Connection> command) {
         try {
-            ActorContext.runAs(
-                    actor,
-                    () -> transactions.runWithRetry(connection -> {
-                        engine.getIdentityService().setAuthenticatedUserId(actor.personId());
-                        try {
-                            command.accept(connection);
-                            return taskId;
-                        } finally {
-                            engine.getIdentityService().clearAuthentication();
-                        }
-                    }));
+            transactions.executeWithRetry(actor, connection -> {
+                engine.getIdentityService().setAuthenticatedUserId(actor.personId());
+                try {
+                    command.accept(connection);
+                } finally {
+                    engine.getIdentityService().clearAuthentication();
+                }
+            });
         } catch (EngineException.NotCurrent | EngineException.Failed e) {
             throw transactions
                     .run(connection -> findConflict(connection, taskId, actor))
