@@ -77,14 +77,7 @@ final class CaseMigrator {
     }
 
     static Optional<String> findDefinition(Connection connection, String service, int version) {
-        return Jdbc.query(
-                        connection,
-                        "select ID_ from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ = ?",
-                        row -> row.getString(1),
-                        service,
-                        version)
-                .stream()
-                .findFirst();
+        return Jdbc.first(connection, "select ID_ from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ = ?", row -> row.getString(1), service, version);
     }
 
     /** Returns the mapping of each element with active cases, ordered by id. */

@@ -72,13 +72,7 @@ record IncidentNoteStore(
     /** Returns the note on a cause; empty if there is none or one of its subjects was erased. */
     Optional<Note> find(Connection connection, String cause) {
         record Row(byte[] ciphertext, String by, Instant at) {}
-        return Jdbc.query(
-                        connection,
-                        "select SEALED_, BY_, AT_ from CH_CAUSE_NOTE where CAUSE_ = ?",
-                        row -> new Row(row.getBytes(1), row.getString(2), Instant.ofEpochMilli(row.getLong(3))),
-                        cause)
-                .stream()
-                .findFirst()
+        return Jdbc.first(connection, "select SEALED_, BY_, AT_ from CH_CAUSE_NOTE where CAUSE_ = ?", row -> new Row(row.getBytes(1), row.getString(2), Instant.ofEpochMilli(row.getLong(3))), cause)
                 .flatMap(row -> decrypt(cause, row.ciphertext()).map(text -> new Note(text, row.by(), row.at())));
     }
 

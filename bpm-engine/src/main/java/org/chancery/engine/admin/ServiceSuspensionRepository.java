@@ -34,14 +34,12 @@ public final class ServiceSuspensionRepository {
     }
 
     static boolean isSuspended(Connection connection, String service) {
-        return !Jdbc.query(connection, "select 1 from CH_SERVICE_STOP where SERVICE_ = ?", row -> true, service)
-                .isEmpty();
+        return Jdbc.exists(connection, "select 1 from CH_SERVICE_STOP where SERVICE_ = ?", service);
     }
 
     static void setSuspended(
             Connection connection, OperationContext operation, String service, boolean suspended, Instant now) {
-        if (Jdbc.query(connection, "select 1 from ACT_RE_PROCDEF where KEY_ = ?", row -> true, service)
-                .isEmpty()) {
+        if (!Jdbc.exists(connection, "select 1 from ACT_RE_PROCDEF where KEY_ = ?", service)) {
             throw new NotFound("service", service);
         }
         if (isSuspended(connection, service) == suspended) {

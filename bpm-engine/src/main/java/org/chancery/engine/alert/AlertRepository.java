@@ -35,15 +35,8 @@ record AlertRepository(Connection connection) {
 
     /** Returns the active alert for the rule and subject, or else the most recently cleared one. */
     Optional<AlertHistory> findLatest(String rule, String subject) {
-        return Jdbc.query(
-                        connection,
-                        "select ID_ from CH_ALERT where SUBJECT_ = ? and RULE_ = ?"
-                                + " order by CLEARED_AT_ desc nulls first limit 1",
-                        row -> row.getString(1),
-                        subject,
-                        rule)
-                .stream()
-                .findFirst()
+        return Jdbc.first(connection, "select ID_ from CH_ALERT where SUBJECT_ = ? and RULE_ = ?"
+                                + " order by CLEARED_AT_ desc nulls first limit 1", row -> row.getString(1), subject, rule)
                 .map(this::get);
     }
 
@@ -79,9 +72,7 @@ record AlertRepository(Connection connection) {
     }
 
     void insertStep(String id, Entry entry) {
-        long position = Jdbc.query(
-                        connection, "select count(*) from CH_ALERT_STEP where ALERT_ = ?", row -> row.getLong(1), id)
-                .getFirst();
+        long position = Jdbc.number(connection, "select count(*) from CH_ALERT_STEP where ALERT_ = ?", id);
         Jdbc.update(
                 connection,
                 "insert into CH_ALERT_STEP (ALERT_, PLACE_, WHAT_, AT_, BY_, REASON_, DETAIL_)"

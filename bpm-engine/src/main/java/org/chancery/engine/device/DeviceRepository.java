@@ -35,13 +35,11 @@ record DeviceRepository(Connection connection) {
     }
 
     long count(String text) {
-        return Jdbc.query(connection, "select count(*)" + CONTAINS, row -> row.getLong(1), normalize(text))
-                .getFirst();
+        return Jdbc.number(connection, "select count(*)" + CONTAINS, normalize(text));
     }
 
     long lastChange() {
-        return Jdbc.query(connection, "select max(CHANGE_) from CH_DEVICE", row -> row.getLong(1))
-                .getFirst();
+        return Jdbc.number(connection, "select max(CHANGE_) from CH_DEVICE");
     }
 
     void save(Row row, boolean exists) {

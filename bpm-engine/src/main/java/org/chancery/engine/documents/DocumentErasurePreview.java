@@ -18,7 +18,7 @@ public record DocumentErasurePreview(Connection connection, SubjectKeyStore keys
     public boolean existsInCase(String number) {
         String sql = "select 1 from CH_DOCUMENT where CASE_NUMBER_ = ?"
                 + " union select 1 from CH_COMMENT where CASE_NUMBER_ = ?";
-        return !Jdbc.query(connection, sql, row -> true, number, number).isEmpty();
+        return Jdbc.exists(connection, sql, number, number);
     }
 
     /**

@@ -184,9 +184,7 @@ record TaskDraftStore(
     }
 
     private static int revision(Connection connection, String taskId) {
-        return Jdbc.query(connection, "select REV_ from ACT_RU_TASK where ID_ = ?", row -> row.getInt(1), taskId)
-                .stream()
-                .findFirst()
+        return Jdbc.first(connection, "select REV_ from ACT_RU_TASK where ID_ = ?", row -> row.getInt(1), taskId)
                 .orElse(0);
     }
 

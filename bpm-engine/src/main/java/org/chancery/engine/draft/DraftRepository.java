@@ -61,13 +61,7 @@ public record DraftRepository(Connection connection) {
     }
 
     Optional<Draft> findLastReleased(String service) {
-        return Jdbc.query(
-                        connection,
-                        SELECT_ALL + "where STATE_ = 'ENACTED' and SERVICE_ = ? order by CHANGED_AT_ desc, ID_ limit 1",
-                        DraftRepository::mapRow,
-                        service)
-                .stream()
-                .findFirst();
+        return Jdbc.first(connection, SELECT_ALL + "where STATE_ = 'ENACTED' and SERVICE_ = ? order by CHANGED_AT_ desc, ID_ limit 1", DraftRepository::mapRow, service);
     }
 
     void insert(Draft draft) {
@@ -99,8 +93,7 @@ public record DraftRepository(Connection connection) {
     }
 
     private Draft requireOne(String query, String id) {
-        return Jdbc.query(connection, query, DraftRepository::mapRow, id).stream()
-                .findFirst()
+        return Jdbc.first(connection, query, DraftRepository::mapRow, id)
                 .orElseThrow(() -> new NotFound("draft", id));
     }
 

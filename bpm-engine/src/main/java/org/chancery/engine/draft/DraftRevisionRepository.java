@@ -104,13 +104,7 @@ public record DraftRevisionRepository(Connection connection) {
     }
 
     private void requireExists(ModelRevisionRef.DraftRevision revision) {
-        if (Jdbc.query(
-                        connection,
-                        "select NUMBER_ from CH_MODEL_REVISION where DRAFT_ = ? and NUMBER_ = ?",
-                        row -> true,
-                        revision.draft(),
-                        (long) revision.revision())
-                .isEmpty()) {
+        if (!Jdbc.exists(connection, "select NUMBER_ from CH_MODEL_REVISION where DRAFT_ = ? and NUMBER_ = ?", revision.draft(), (long) revision.revision())) {
             throw new NotFound("draft", revision.text());
         }
     }

@@ -19,8 +19,7 @@ public record ModelTextRepository(Connection connection) {
     /** @return its {@linkplain ModelFiles#hash(String) hash} */
     public String put(String text) {
         String hash = ModelFiles.hash(text);
-        if (Jdbc.query(connection, "select HASH_ from CH_MODEL_TEXT where HASH_ = ?", row -> true, hash)
-                .isEmpty()) {
+        if (!Jdbc.exists(connection, "select HASH_ from CH_MODEL_TEXT where HASH_ = ?", hash)) {
             byte[] deflated =
                     readAll(new DeflaterInputStream(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))));
             Jdbc.update(connection, "insert into CH_MODEL_TEXT (HASH_, DEFLATED_) values (?, ?)", hash, deflated);

@@ -86,13 +86,7 @@ record TenancyErasureRepository(Connection connection) {
 
     /** Returns the id of the latest record that documents the completed erasure. */
     Optional<UUID> findRecordId(String id) {
-        return Jdbc.query(
-                        connection,
-                        "select RECORD_ from CH_TENANCY_ERASURE where ID_ = ? and STATE_ = 'ERASED'",
-                        row -> RecordId.parse(row.getString(1)),
-                        id)
-                .stream()
-                .findFirst();
+        return Jdbc.first(connection, "select RECORD_ from CH_TENANCY_ERASURE where ID_ = ? and STATE_ = 'ERASED'", row -> RecordId.parse(row.getString(1)), id);
     }
 
     private List<Erasure> findWhere(String condition, Object... values) {

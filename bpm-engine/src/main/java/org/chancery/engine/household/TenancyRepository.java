@@ -17,8 +17,7 @@ record TenancyRepository(Connection connection) {
     /** Returns whether the device was ever enrolled. */
     boolean deviceExists(String device) {
         return DeviceService.ID.matcher(device).matches()
-                && !Jdbc.query(connection, "select ID_ from CH_DEVICE where ID_ = ?", row -> true, device)
-                        .isEmpty();
+                && Jdbc.exists(connection, "select ID_ from CH_DEVICE where ID_ = ?", device);
     }
 
     /** Returns the start time of each tenancy, by number. */

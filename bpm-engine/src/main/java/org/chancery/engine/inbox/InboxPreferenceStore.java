@@ -155,11 +155,7 @@ final class InboxPreferenceStore {
     }
 
     private static boolean opensNext(Connection connection, Actor actor) {
-        return Jdbc.query(
-                        connection,
-                        "select OPTION_ from CH_INBOX_OPTION where PERSON_ID_ = ?",
-                        row -> row.getString(1),
-                        actor.personId())
+        return Jdbc.strings(connection, "select OPTION_ from CH_INBOX_OPTION where PERSON_ID_ = ?", actor.personId())
                 .contains("opens-next");
     }
 

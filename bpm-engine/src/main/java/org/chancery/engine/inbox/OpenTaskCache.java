@@ -139,12 +139,8 @@ final class OpenTaskCache {
     private void loadNextBatch() {
         List<String> ids = transactions.run(connection -> reload(
                 connection,
-                Jdbc.query(
-                        connection,
-                        "select ID_ from ACT_RU_TASK where ID_ > ? order by ID_ fetch next " + BATCH_SIZE
-                                + " rows only",
-                        row -> row.getString(1),
-                        loadCursor.orElseThrow())));
+                Jdbc.strings(connection, "select ID_ from ACT_RU_TASK where ID_ > ? order by ID_ fetch next " + BATCH_SIZE
+                                + " rows only", loadCursor.orElseThrow())));
         loadCursor = ids.size() < BATCH_SIZE ? Optional.empty() : Optional.of(ids.getLast());
     }
 

@@ -62,13 +62,7 @@ record LoginRepository(Connection connection, LoginCipher cipher) {
     }
 
     Optional<String> findFederatedAccount(String person) {
-        return Jdbc.query(
-                        connection,
-                        "select ACCOUNT_ from CH_LOGIN_GUEST where PERSON_ = ?",
-                        row -> row.getBytes(1),
-                        person)
-                .stream()
-                .findFirst()
+        return Jdbc.first(connection, "select ACCOUNT_ from CH_LOGIN_GUEST where PERSON_ = ?", row -> row.getBytes(1), person)
                 .flatMap(ciphertext -> cipher.decrypt(person, person, ciphertext));
     }
 
@@ -96,7 +90,7 @@ record LoginRepository(Connection connection, LoginCipher cipher) {
     }
 
     private boolean exists(String sql, String value) {
-        return !Jdbc.query(connection, sql, row -> true, value).isEmpty();
+        return Jdbc.exists(connection, sql, value);
     }
 
     private static String id(String report, int position) {

@@ -17,8 +17,7 @@ import org.chancery.engine.persistence.Jdbc;
 record PasskeyRepository(Connection connection, LoginCipher cipher) {
 
     boolean exists(String id) {
-        return !Jdbc.query(connection, "select 1 from CH_PASSKEY where ID_ = ?", row -> true, id)
-                .isEmpty();
+        return Jdbc.exists(connection, "select 1 from CH_PASSKEY where ID_ = ?", id);
     }
 
     void add(Passkey passkey) {

@@ -63,13 +63,7 @@ record NotificationOutboxRepository(Connection connection) {
     }
 
     boolean isClaimed(Item item, String claimId) {
-        return Jdbc.query(
-                        connection,
-                        "select CLAIM_ from CH_NOTICE_OUTBOX" + BY_KEY,
-                        row -> row.getString(1),
-                        item.caseNumber(),
-                        item.number(),
-                        item.channel())
+        return Jdbc.strings(connection, "select CLAIM_ from CH_NOTICE_OUTBOX" + BY_KEY, item.caseNumber(), item.number(), item.channel())
                 .contains(claimId);
     }
 

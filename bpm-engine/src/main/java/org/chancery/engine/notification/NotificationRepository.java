@@ -41,19 +41,13 @@ record NotificationRepository(Connection connection) {
     }
 
     NotifiedState findLatest(String caseNumber) {
-        return Jdbc.query(
-                        connection,
-                        "select * from CH_NOTICE where CASE_NUMBER_ = ? order by NUMBER_ desc fetch first 1 rows only",
-                        row -> new NotifiedState(
+        return Jdbc.first(connection, "select * from CH_NOTICE where CASE_NUMBER_ = ? order by NUMBER_ desc fetch first 1 rows only", row -> new NotifiedState(
                                 row.getInt("NUMBER_"),
                                 Kind.valueOf(row.getString("KIND_")),
                                 Status.valueOf(row.getString("STATUS_")),
                                 Jdbc.instant(row, "PROMISED_AT_"),
                                 Jdbc.instant(row, "STATUTORY_AT_"),
-                                Jdbc.instant(row, "PAUSED_AT_")),
-                        caseNumber)
-                .stream()
-                .findFirst()
+                                Jdbc.instant(row, "PAUSED_AT_")), caseNumber)
                 .orElse(NotifiedState.INITIAL);
     }
 
@@ -103,13 +97,8 @@ record NotificationRepository(Connection connection) {
      * rows.
      */
     List<String> findOverdueCases(Instant now, int limit) {
-        return Jdbc.query(
-                connection,
-                "select CASE_NUMBER_ from CH_NOTICE where WATCH_AT_ > 0 and WATCH_AT_ < ?"
-                        + " order by WATCH_AT_ fetch first ? rows only",
-                row -> row.getString(1),
-                now,
-                limit);
+        return Jdbc.strings(connection, "select CASE_NUMBER_ from CH_NOTICE where WATCH_AT_ > 0 and WATCH_AT_ < ?"
+                        + " order by WATCH_AT_ fetch first ? rows only", now, limit);
     }
 
     boolean isOverdue(String caseNumber, int number, Instant now) {

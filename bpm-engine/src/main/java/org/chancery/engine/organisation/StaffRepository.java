@@ -93,8 +93,7 @@ public record StaffRepository(Connection connection) {
     }
 
     private Optional<StaffRow> findRow(String personId) {
-        return Jdbc.query(connection, SELECT + " where s.PERSON_ID_ = ?", StaffRepository::mapRow, personId).stream()
-                .findFirst();
+        return Jdbc.first(connection, SELECT + " where s.PERSON_ID_ = ?", StaffRepository::mapRow, personId);
     }
 
     private List<Member> queryMembers(String clauses, Object... values) {

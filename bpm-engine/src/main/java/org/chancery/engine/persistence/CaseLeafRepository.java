@@ -35,28 +35,20 @@ public final class CaseLeafRepository {
 
     /** Returns the case's salt, from which its commitment salts are derived. It must never be disclosed. */
     public Optional<byte[]> salt(String rootId) {
-        return Jdbc.query(connection, "select SALT_ from CH_CASE_SALT where ROOT_ = ?", row -> row.getBytes(1), rootId)
-                .stream()
-                .findFirst();
+        return Jdbc.first(connection, "select SALT_ from CH_CASE_SALT where ROOT_ = ?", row -> row.getBytes(1), rootId);
     }
 
     /** Returns the number of the case that a leaf belongs to; empty if it belongs to none or several. */
     public Optional<String> findSingleCase(long leaf) {
         List<String> cases =
-                Jdbc.query(connection, "select CASE_ from CH_LEAF_CASE where LEAF_ = ?", row -> row.getString(1), leaf);
+                Jdbc.strings(connection, "select CASE_ from CH_LEAF_CASE where LEAF_ = ?", leaf);
         return cases.size() == 1 ? Optional.of(cases.getFirst()) : Optional.empty();
     }
 
     /** Returns the case's public pseudonym: 16 bytes of the salt-keyed HMAC-SHA-256 of its number, in base64url. */
     public Optional<String> pseudonym(String rootId) {
         record Salted(String number, byte[] salt) {}
-        return Jdbc.query(
-                        connection,
-                        "select NUMBER_, SALT_ from CH_CASE_SALT where ROOT_ = ?",
-                        row -> new Salted(row.getString(1), row.getBytes(2)),
-                        rootId)
-                .stream()
-                .findFirst()
+        return Jdbc.first(connection, "select NUMBER_, SALT_ from CH_CASE_SALT where ROOT_ = ?", row -> new Salted(row.getString(1), row.getBytes(2)), rootId)
                 .map(found -> RecordDigests.pseudonym(found.salt(), found.number()));
     }
 }

@@ -38,16 +38,12 @@ public final class ErasureRepository {
 
     /** Locks the case against concurrent decisions until the transaction ends. */
     public void lockCase(String caseNumber) {
-        Jdbc.query(
-                connection,
-                "select NUMBER_ from CH_CASE where NUMBER_ = ? for update",
-                row -> row.getString(1),
-                caseNumber);
+        Jdbc.strings(connection, "select NUMBER_ from CH_CASE where NUMBER_ = ? for update", caseNumber);
     }
 
     /** Locks the erasure against concurrent decisions until the transaction ends. */
     public void lockErasure(String id) {
-        Jdbc.query(connection, "select ID_ from CH_ERASURE where ID_ = ? for update", row -> row.getString(1), id);
+        Jdbc.strings(connection, "select ID_ from CH_ERASURE where ID_ = ? for update", id);
     }
 
     /** Returns the person's requested and confirmed erasures, locking them until the transaction ends. */
@@ -161,11 +157,7 @@ public final class ErasureRepository {
                 id,
                 row.getString("CASE_NUMBER_"),
                 row.getString("PERSON_ID_"),
-                Set.copyOf(Jdbc.query(
-                        connection,
-                        "select PERSON_ID_ from CH_ERASURE_KEY where ERASURE_ID_ = ?",
-                        key -> key.getString(1),
-                        id)),
+                Set.copyOf(Jdbc.strings(connection, "select PERSON_ID_ from CH_ERASURE_KEY where ERASURE_ID_ = ?", id)),
                 LegalBasis.valueOf(row.getString("GROUND_")),
                 spaceSeparated(row.getString("DESPITE_")).map(HoldKind::valueOf).collect(Collectors.toSet()),
                 State.valueOf(row.getString("STATE_")),

@@ -1,5 +1,6 @@
 package org.chancery.engine.persistence;
 
+import java.util.Collections;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -48,6 +49,31 @@ public final class Jdbc {
         }
     }
 
+    /** Returns the first row of the result, if any. */
+    public static <T> Optional<T> first(Connection connection, String sql, RowReader<T> row, Object... values) {
+        return query(connection, sql, row, values).stream().findFirst();
+    }
+
+    /** Returns the first column of each row. */
+    public static List<String> strings(Connection connection, String sql, Object... values) {
+        return query(connection, sql, row -> row.getString(1), values);
+    }
+
+    /** Returns the result of a query that always yields one number, such as a count. */
+    public static long number(Connection connection, String sql, Object... values) {
+        return query(connection, sql, row -> row.getLong(1), values).getFirst();
+    }
+
+    public static boolean exists(Connection connection, String sql, Object... values) {
+        return !query(connection, sql, row -> true, values).isEmpty();
+    }
+
+    /** Returns the parameter markers for an {@code in} list, without parentheses. */
+    public static String placeholders(int count) {
+        return String.join(", ", Collections.nCopies(count, "?"));
+    }
+
+
     /** Translates an SQL exception, preserving the commit gate's reason if the gate rejected the statement. */
     public static EngineException translate(SQLException e) {
         return CommitRejectedException.findReason(e)
@@ -60,7 +86,8 @@ public final class Jdbc {
         return row.wasNull() ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
     }
 
-    private static PreparedStatement prepare(Connection connection, String sql, Object... values) throws SQLException {
+    /** Binds the values, for callers that translate SQL errors themselves. */
+    public static PreparedStatement prepare(Connection connection, String sql, Object... values) throws SQLException {
         PreparedStatement statement = connection.prepareStatement(sql);
         try {
             for (int i = 0; i < values.length; i++) {

@@ -1,7 +1,6 @@
 package org.chancery.engine.persistence;
 
 import java.sql.Connection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,7 @@ public final class TaskAssignmentRepository {
         if (tasks.isEmpty()) {
             return Map.of();
         }
-        String placeholders = String.join(", ", Collections.nCopies(tasks.size(), "?"));
+        String placeholders = Jdbc.placeholders(tasks.size());
         Map<String, List<Candidate>> candidates = Jdbc.query(
                         connection,
                         "select TASK_ID_, GROUP_ID_, USER_ID_ from ACT_RU_IDENTITYLINK where TYPE_ = 'candidate'"

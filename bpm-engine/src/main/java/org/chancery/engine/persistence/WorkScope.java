@@ -1,6 +1,5 @@
 package org.chancery.engine.persistence;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +42,7 @@ public record WorkScope(String personId, Set<String> groups, Set<String> service
     public String covers(String alias, List<Object> values) {
         String condition = "1 = 1";
         if (!services.isEmpty()) {
-            condition = alias + ".SERVICE_ in (" + String.join(", ", Collections.nCopies(services.size(), "?")) + ")";
+            condition = alias + ".SERVICE_ in (" + Jdbc.placeholders(services.size()) + ")";
             values.addAll(services);
         }
         if (!jurisdictions.isEmpty()) {

@@ -54,17 +54,10 @@ public final class RegisterRepository implements RegisterStore {
 
     /** Returns all entries by key. For small registers only. */
     public SortedMap<String, String> findAll(String register) {
-        try (PreparedStatement statement =
-                        prepare("select KEY_, VALUE_ from CH_REGISTER where REGISTER_ = ?", register);
-                ResultSet row = statement.executeQuery()) {
-            SortedMap<String, String> entries = new TreeMap<>();
-            while (row.next()) {
-                entries.put(row.getString(1), row.getString(2));
-            }
-            return entries;
-        } catch (SQLException e) {
-            throw Jdbc.translate(e);
-        }
+        SortedMap<String, String> entries = new TreeMap<>();
+        String sql = "select KEY_, VALUE_ from CH_REGISTER where REGISTER_ = ?";
+        Jdbc.query(connection, sql, row -> entries.put(row.getString(1), row.getString(2)), register);
+        return entries;
     }
 
     /** Replaces the value of an entry, which locks its row. */
@@ -109,7 +102,7 @@ public final class RegisterRepository implements RegisterStore {
     }
 
     private Optional<String> queryValue(String sql, Object... values) {
-        try (PreparedStatement statement = prepare(sql, values);
+        try (PreparedStatement statement = Jdbc.prepare(connection, sql, values);
                 ResultSet row = statement.executeQuery()) {
             return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
         } catch (SQLTimeoutException e) {
@@ -120,7 +113,7 @@ public final class RegisterRepository implements RegisterStore {
     }
 
     private int update(String sql, Object... values) {
-        try (PreparedStatement statement = prepare(sql, values)) {
+        try (PreparedStatement statement = Jdbc.prepare(connection, sql, values)) {
             return statement.executeUpdate();
         } catch (SQLException e) {
             if (String.valueOf(e.getSQLState()).startsWith(INTEGRITY_VIOLATION)) {
@@ -128,17 +121,5 @@ public final class RegisterRepository implements RegisterStore {
             }
             throw Jdbc.translate(e);
         }
-    }
-
-    private PreparedStatement prepare(String sql, Object... values) throws SQLException {
-        PreparedStatement statement = connection.prepareStatement(sql);
-        for (int i = 0; i < values.length; i++) {
-            if (values[i] instanceof Long number) {
-                statement.setLong(i + 1, number);
-            } else {
-                statement.setString(i + 1, values[i].toString());
-            }
-        }
-        return statement;
     }
 }

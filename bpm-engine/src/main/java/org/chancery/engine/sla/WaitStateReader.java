@@ -86,18 +86,12 @@ record WaitStateReader(
     }
 
     private Optional<OpenStep> findStep(String table, String element, Reason reason, CaseEntity caseEntity) {
-        return Jdbc.query(
-                        connection,
-                        "select e.PROC_DEF_ID_, t." + element + " from " + table + " t" + OF_CASE + " order by t.ID_",
-                        row -> new OpenStep(
+        return Jdbc.first(connection, "select e.PROC_DEF_ID_, t." + element + " from " + table + " t" + OF_CASE + " order by t.ID_", row -> new OpenStep(
                                 "",
                                 reason,
                                 row.getString(1),
                                 Objects.requireNonNullElse(row.getString(2), ""),
                                 "",
-                                Optional.empty()),
-                        caseEntity.rootId())
-                .stream()
-                .findFirst();
+                                Optional.empty()), caseEntity.rootId());
     }
 }

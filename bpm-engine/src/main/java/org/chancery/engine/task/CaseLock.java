@@ -29,7 +29,7 @@ final class CaseLock {
         String lock = caseKey.equals(execution.getRootProcessInstanceId())
                 ? "select ID_ from ACT_RU_EXECUTION where ID_ = ? for update"
                 : "select NUMBER_ from CH_CASE where NUMBER_ = ? for update";
-        Jdbc.query(connection, lock, row -> row.getString(1), caseKey);
+        Jdbc.strings(connection, lock, caseKey);
         return caseKey;
     }
 }

@@ -77,6 +77,6 @@ public final class WorkerPermissions {
         String query = "select t.ID_ from ACT_RU_EXT_TASK t join ACT_RU_EXECUTION e on e.ID_ = t.EXECUTION_ID_"
                 + " join CH_CASE c on c.ROOT_ID_ = e.ROOT_PROC_INST_ID_ where t.TOPIC_NAME_ = ? and not "
                 + workScope.covers("c", values);
-        return Jdbc.query(TaskAuthorizationSession.connection(), query, row -> row.getString(1), values.toArray());
+        return Jdbc.strings(TaskAuthorizationSession.connection(), query, values.toArray());
     }
 }
