@@ -118,6 +118,11 @@ public abstract sealed class EngineException extends RuntimeException {
             this.problems = List.copyOf(problems);
         }
 
+        /** Reports a single problem. */
+        public InvalidInput(String field, String code, Map<String, Object> details) {
+            this(List.of(new Problem(field, code, details)));
+        }
+
         public List<Problem> problems() {
             return problems;
         }

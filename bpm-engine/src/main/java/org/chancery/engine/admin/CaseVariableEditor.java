@@ -180,6 +180,6 @@ record CaseVariableEditor(RunningCaseOperations cases, DeploymentResourceCache f
     }
 
     private static InvalidInput invalid(String code) {
-        return new InvalidInput(List.of(new InvalidInput.Problem("value", code, Map.of())));
+        return new InvalidInput("value", code, Map.of());
     }
 }

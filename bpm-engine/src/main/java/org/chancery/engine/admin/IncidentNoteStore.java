@@ -102,14 +102,11 @@ record IncidentNoteStore(
         try {
             return validator.validate(connection, cases(connection, cause, Integer.MAX_VALUE), text);
         } catch (InvalidInput invalid) {
-            throw new InvalidInput(List.of(new InvalidInput.Problem(
-                    "note",
-                    "operation.note",
-                    Map.of(
+            throw new InvalidInput("note", "operation.note", Map.of(
                             "min",
                             CaseCertificationService.MIN_REASON_LENGTH,
                             "max",
-                            CaseCertificationService.MAX_REASON_LENGTH))));
+                            CaseCertificationService.MAX_REASON_LENGTH));
         }
     }
 

@@ -196,7 +196,7 @@ public final class DefaultAlertService implements AlertService {
                             .find(person)
                             .filter(member -> member.account().hasRole(Actor.Role.CITY_OPERATOR))
                             .isEmpty()) {
-                throw invalid("person", "alert.no-operator", Map.of());
+                throw new InvalidInput("person", "alert.no-operator", Map.of());
             }
             if (!history.toAlert(recorder.now()).assignee().equals(Optional.of(person)) || !validReason.isEmpty()) {
                 recorder.write(
@@ -242,7 +242,7 @@ public final class DefaultAlertService implements AlertService {
         updateActive(operator, id, (recorder, history) -> {
             requireBelowStepLimit(history);
             if (!until.isAfter(recorder.now()) || until.isAfter(recorder.now().plus(MAX_SILENCE))) {
-                throw invalid("until", "alert.silence-end", Map.of("days", MAX_SILENCE.toDays()));
+                throw new InvalidInput("until", "alert.silence-end", Map.of("days", MAX_SILENCE.toDays()));
             }
             recordSilence(recorder, until.toString(), validReason);
         });
@@ -313,7 +313,7 @@ public final class DefaultAlertService implements AlertService {
 
     private static void require(boolean wellFormed) {
         if (!wellFormed) {
-            throw invalid("", "alert.malformed", Map.of());
+            throw new InvalidInput("", "alert.malformed", Map.of());
         }
     }
 
@@ -331,9 +331,5 @@ public final class DefaultAlertService implements AlertService {
 
     private static void requireOperator(Actor actor) {
         actor.requireRole("alert.operators-only", Actor.Role.CITY_OPERATOR);
-    }
-
-    private static InvalidInput invalid(String field, String code, Map<String, Object> details) {
-        return new InvalidInput(List.of(new InvalidInput.Problem(field, code, details)));
     }
 }

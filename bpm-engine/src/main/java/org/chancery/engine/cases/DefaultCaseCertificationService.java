@@ -154,8 +154,7 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
                         throw new NotPermitted("deviation.many-grounds", Map.of());
                     }
                     if (proposals.stream().anyMatch(before -> before.reason().equals(validReason))) {
-                        throw new InvalidInput(
-                                List.of(new InvalidInput.Problem("ground", "deviation.ground-given", Map.of())));
+                        throw new InvalidInput("ground", "deviation.ground-given", Map.of());
                     }
                     if (!repository.addReason(deviation, proposals.size(), toPerson(actor, role), validReason)) {
                         throw new NotCurrent(null); // another reason was added concurrently

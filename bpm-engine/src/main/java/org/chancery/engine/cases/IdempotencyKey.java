@@ -34,13 +34,12 @@ public final class IdempotencyKey {
 
     static IdempotencyKey of(Actor actor, String service, Map<String, Object> entered, String clientKey) {
         if (clientKey.isBlank() || clientKey.length() > MAX_KEY_LENGTH) {
-            throw new InvalidInput(
-                    List.of(new InvalidInput.Problem("", "case.idempotency-key", Map.of("max", MAX_KEY_LENGTH))));
+            throw new InvalidInput("", "case.idempotency-key", Map.of("max", MAX_KEY_LENGTH));
         }
         try {
             return new IdempotencyKey(secret(actor, clientKey), JSON.writeValueAsBytes(List.of(service, entered)));
         } catch (JsonProcessingException e) {
-            throw new InvalidInput(List.of(new InvalidInput.Problem("", "field.text", Map.of())));
+            throw new InvalidInput("", "field.text", Map.of());
         }
     }
 

@@ -15,7 +15,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.ledger.SubjectKeyStore;
@@ -121,6 +120,6 @@ public final class PublicReasonValidator {
     }
 
     private static InvalidInput invalidReason(String code, Map<String, Object> details) {
-        return new InvalidInput(List.of(new Problem("ground", code, details)));
+        return new InvalidInput("ground", code, details);
     }
 }

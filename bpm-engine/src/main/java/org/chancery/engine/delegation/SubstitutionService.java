@@ -12,7 +12,6 @@ import java.util.function.Predicate;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.OrganisationService;
@@ -36,7 +35,7 @@ record SubstitutionService(OrganisationTransactions transactions, DefaultModelSe
                     .orElseThrow(() -> new NotPermitted("person.substitute-others", Map.of()));
             staff.find(requested.deputy())
                     .filter(deputy -> canSubstitute(deputy, absent))
-                    .orElseThrow(() -> invalid("deputy", "field.deputy"));
+                    .orElseThrow(() -> new InvalidInput("deputy", "field.deputy", Map.of()));
             SubstitutionTerms terms = normalizePeriod(requested);
             terms.services().forEach(models::requireLatestActive);
             SubstitutionRepository repository = new SubstitutionRepository(connection);
@@ -62,8 +61,7 @@ record SubstitutionService(OrganisationTransactions transactions, DefaultModelSe
         Instant from = Collections.max(List.of(requested.from(), clock.instant()));
         if (!requested.until().isAfter(from)
                 || requested.until().isAfter(from.plus(Duration.ofDays(OrganisationService.MAX_SUBSTITUTION_DAYS)))) {
-            throw new InvalidInput(List.of(
-                    new Problem("until", "field.period", Map.of("max", OrganisationService.MAX_SUBSTITUTION_DAYS))));
+            throw new InvalidInput("until", "field.period", Map.of("max", OrganisationService.MAX_SUBSTITUTION_DAYS));
         }
         return new SubstitutionTerms(
                 requested.absent(), requested.deputy(), from, requested.until(), Set.copyOf(requested.services()));
@@ -75,16 +73,16 @@ record SubstitutionService(OrganisationTransactions transactions, DefaultModelSe
             return;
         }
         if (other.absent().equals(terms.deputy())) {
-            throw invalid("deputy", "field.deputy-absent");
+            throw new InvalidInput("deputy", "field.deputy-absent", Map.of());
         }
         if (other.deputy().equals(terms.absent())) {
-            throw invalid("absent", "field.absent-deputy");
+            throw new InvalidInput("absent", "field.absent-deputy", Map.of());
         }
         boolean servicesOverlap = terms.services().isEmpty()
                 || other.services().isEmpty()
                 || !Collections.disjoint(terms.services(), other.services());
         if (other.absent().equals(terms.absent()) && servicesOverlap) {
-            throw invalid("from", "field.covered-already");
+            throw new InvalidInput("from", "field.covered-already", Map.of());
         }
     }
 
@@ -138,9 +136,5 @@ record SubstitutionService(OrganisationTransactions transactions, DefaultModelSe
                         && !member.groups().isEmpty()
                         && own.groups().containsAll(member.groups())
                         && OrgChartValidator.isSubset(member.jurisdictions(), own.jurisdictions());
-    }
-
-    private static InvalidInput invalid(String field, String code) {
-        return new InvalidInput(List.of(new Problem(field, code, Map.of())));
     }
 }

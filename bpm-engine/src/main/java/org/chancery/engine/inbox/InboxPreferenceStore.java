@@ -15,7 +15,6 @@ import java.util.function.Consumer;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.InboxService;
@@ -211,6 +210,6 @@ final class InboxPreferenceStore {
     }
 
     private static InvalidInput invalid(String code, Map<String, Object> details) {
-        return new InvalidInput(List.of(new Problem("name", code, details)));
+        return new InvalidInput("name", code, details);
     }
 }

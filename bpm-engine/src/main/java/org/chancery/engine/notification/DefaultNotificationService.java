@@ -14,7 +14,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.NotificationChannel;
 import org.chancery.engine.NotificationChannel.Outcome;
@@ -115,7 +114,7 @@ public record DefaultNotificationService(
     public void confirmContact(Actor actor, String channel, String code) {
         boolean verified = withApplicantLock(actor, (connection, oldestCase) -> {
             ContactVerification verification = findValidVerification(connection, oldestCase, channel)
-                    .orElseThrow(() -> invalid("code", "notice.no-code"));
+                    .orElseThrow(() -> new InvalidInput("code", "notice.no-code", Map.of()));
             boolean correct = verification.matches(code);
             new ContactRepository(connection)
                     .put(oldestCase, correct ? verification.confirm() : verification.recordFailedAttempt(), keys);
@@ -127,7 +126,7 @@ public record DefaultNotificationService(
             return correct;
         });
         if (!verified) { // throw after the commit, so that the attempt is counted
-            throw invalid("code", "notice.code");
+            throw new InvalidInput("code", "notice.code", Map.of());
         }
     }
 
@@ -184,18 +183,14 @@ public record DefaultNotificationService(
         NotificationChannel sender = senders.stream()
                 .filter(one -> one.name().equals(contact.channel()))
                 .findFirst()
-                .orElseThrow(() -> invalid("channel", "notice.channel"));
+                .orElseThrow(() -> new InvalidInput("channel", "notice.channel", Map.of()));
         if (contact.address().length() > MAX_ADDRESS_LENGTH || !sender.accepts(contact.address())) {
-            throw invalid("address", "notice.address");
+            throw new InvalidInput("address", "notice.address", Map.of());
         }
         if (!LANGUAGES.contains(contact.language())) {
-            throw invalid("language", "notice.language");
+            throw new InvalidInput("language", "notice.language", Map.of());
         }
         return sender;
-    }
-
-    private static InvalidInput invalid(String field, String code) {
-        return new InvalidInput(List.of(new Problem(field, code, Map.of())));
     }
 
     @Override

@@ -3,12 +3,10 @@ package org.chancery.engine.release;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.ReleaseService;
 import org.chancery.engine.ReleaseService.MigrationPolicy;
 import org.chancery.engine.ReleaseService.Terms;
@@ -64,6 +62,6 @@ record ReleaseDates(ZoneId zone) {
     }
 
     private static InvalidInput invalid(String field, String code) {
-        return new InvalidInput(List.of(new Problem(field, code, Map.of("max", ReleaseService.MAX_DAYS_AHEAD))));
+        return new InvalidInput(field, code, Map.of("max", ReleaseService.MAX_DAYS_AHEAD));
     }
 }

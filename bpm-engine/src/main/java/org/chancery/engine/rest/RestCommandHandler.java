@@ -174,7 +174,7 @@ public final class RestCommandHandler {
             rejectUnknownMembers(body, "retries");
             JsonNode retries = body.json().path("retries");
             if (!retries.isInt() || retries.intValue() < 0) {
-                throw new InvalidInput(List.of(new InvalidInput.Problem("retries", "field.number", Map.of())));
+                throw new InvalidInput("retries", "field.number", Map.of());
             }
             jobs.setJobRetries(jobId, retries.intValue());
         }

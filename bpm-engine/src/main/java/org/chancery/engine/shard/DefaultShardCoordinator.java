@@ -90,7 +90,7 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
     }
 
     private static InvalidInput invalidName(String code) {
-        return new InvalidInput(List.of(new InvalidInput.Problem("name", code, Map.of())));
+        return new InvalidInput("name", code, Map.of());
     }
 
     @Override

@@ -55,7 +55,7 @@ public record JurisdictionMap(SortedMap<String, List<String>> byShard) {
     }
 
     private static InvalidInput invalid(String code, Map<String, Object> details) {
-        return new InvalidInput(List.of(new InvalidInput.Problem("jurisdictions", code, details)));
+        return new InvalidInput("jurisdictions", code, details);
     }
 
     static void assign(Connection main, String shard, List<String> codes) {

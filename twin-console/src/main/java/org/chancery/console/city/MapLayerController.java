@@ -2,7 +2,6 @@ package org.chancery.console.city;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -72,8 +71,7 @@ class MapLayerController {
     static Optional<Instant> parseTime(String at) {
         Optional<Instant> time = CityViewLocation.parseInstant(at);
         if (time.isEmpty() && !at.isEmpty()) {
-            throw new EngineException.InvalidInput(
-                    List.of(new EngineException.InvalidInput.Problem("at", "city.problem.moment", Map.of())));
+            throw new EngineException.InvalidInput("at", "city.problem.moment", Map.of());
         }
         return time;
     }

@@ -139,7 +139,7 @@ record OrgChartForms(OrganisationViewContext context, OrgChart chart, Locale loc
     /** Without this check, the engine would update the existing entry with the same code. */
     private static void rejectDuplicateCode(boolean duplicate) {
         if (duplicate) {
-            throw new InvalidInput(List.of(new InvalidInput.Problem("code", "duties.code.taken", Map.of())));
+            throw new InvalidInput("code", "duties.code.taken", Map.of());
         }
     }
 

@@ -87,7 +87,7 @@ class SubstitutionForm extends OrganisationEditForm {
 
     private static String requireValue(LabelledField field, String name) {
         if (field.value().isEmpty()) {
-            throw problem(name, "duties.unchosen");
+            throw new InvalidInput(name, "duties.unchosen", Map.of());
         }
         return field.value();
     }
@@ -97,15 +97,11 @@ class SubstitutionForm extends OrganisationEditForm {
         try {
             LocalDate day = LocalDate.parse(field.value());
             if (day.getYear() > MAX_YEAR) {
-                throw problem(name, "duties.no-day");
+                throw new InvalidInput(name, "duties.no-day", Map.of());
             }
             return day.plusDays(days).atStartOfDay(zone).toInstant();
         } catch (DateTimeParseException e) {
-            throw problem(name, "duties.no-day");
+            throw new InvalidInput(name, "duties.no-day", Map.of());
         }
-    }
-
-    private static InvalidInput problem(String field, String code) {
-        return new InvalidInput(List.of(new InvalidInput.Problem(field, code, Map.of())));
     }
 }

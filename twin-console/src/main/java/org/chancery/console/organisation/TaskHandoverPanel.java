@@ -51,7 +51,7 @@ class TaskHandoverPanel extends Div {
         LabelledField to = form.addSelect("colleague", getTranslation("duties.choose"), colleagues, this::name, "");
         form.addSubmitButton(getTranslation(actionKey + ".do"), () -> {
             if (to.value().isEmpty()) {
-                throw new InvalidInput(List.of(new InvalidInput.Problem("colleague", "duties.unchosen", Map.of())));
+                throw new InvalidInput("colleague", "duties.unchosen", Map.of());
             }
             if (handling.canDelegate()) {
                 context.organisationService().delegate(CurrentUser.actor(), taskId, to.value());

@@ -9,7 +9,6 @@ import java.util.function.BiConsumer;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaPolicy.PauseReason;
 import org.chancery.engine.SlaService.AllowedActions;
@@ -72,8 +71,7 @@ class SlaActionBar extends Div {
                         reasons.stream()
                                 .filter(one -> one.name().equals(reason.value()))
                                 .findFirst()
-                                .orElseThrow(() -> new EngineException.InvalidInput(
-                                        List.of(new Problem("ground", "clock.ground", Map.of())))));
+                                .orElseThrow(() -> new EngineException.InvalidInput("ground", "clock.ground", Map.of())));
         return new Div(reason, hint(getTranslation("clock.pause.hint")), button("clock.pause", pause));
     }
 
