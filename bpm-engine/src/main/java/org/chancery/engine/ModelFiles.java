@@ -67,7 +67,7 @@ public record ModelFiles(SortedMap<String, String> texts) {
 
     /** Returns the SHA-256 of UTF-8 text in unpadded base64url, as records use to reference a model. */
     public static String hash(String text) {
-        return TextHash.of(text);
+        return Sha256.base64Url(text);
     }
 
     @Override

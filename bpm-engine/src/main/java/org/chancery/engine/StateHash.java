@@ -32,7 +32,7 @@ public record StateHash(long size, SortedMap<String, String> tables) {
         StringBuilder lines = new StringBuilder();
         tables.forEach(
                 (table, hash) -> lines.append(table).append(' ').append(hash).append('\n'));
-        return TextHash.of(lines.toString());
+        return Sha256.base64Url(lines.toString());
     }
 
     /** Returns the tables that differ from another state. Indicates tampering or a fault only at equal size. */

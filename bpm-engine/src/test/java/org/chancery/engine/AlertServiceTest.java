@@ -42,7 +42,7 @@ class AlertServiceTest {
     private static final Actor WANG = operator("wang");
     private static final Actor ZHAO = operator("zhao");
     private static final String REASON = "Road works until the evening";
-    private static final String EVIDENCE = TextHash.of("evidence");
+    private static final String EVIDENCE = Sha256.base64Url("evidence");
     private static final String PROCESS = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="test"
                 xmlns:camunda="http://camunda.org/schema/1.0/bpmn">

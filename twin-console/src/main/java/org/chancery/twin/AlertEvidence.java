@@ -1,5 +1,6 @@
 package org.chancery.twin;
 
+import org.chancery.engine.Sha256;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
-import org.chancery.engine.TextHash;
 import org.erdtman.jcs.JsonCanonicalizer;
 
 /**
@@ -83,7 +83,7 @@ public record AlertEvidence(
 
     /** @throws HashMismatchException unless the text has this hash */
     public static AlertEvidence parse(String text, String hash) {
-        if (!TextHash.of(text).equals(hash)) {
+        if (!Sha256.base64Url(text).equals(hash)) {
             throw new HashMismatchException(hash);
         }
         try {
@@ -126,7 +126,7 @@ public record AlertEvidence(
                 .set("facts", JSON.valueToTree(fault.details())));
         try {
             String text = new JsonCanonicalizer(all.toString()).getEncodedString();
-            return new TwinEvent.DocumentStored(COLLECTION, TextHash.of(text), Optional.of(text));
+            return new TwinEvent.DocumentStored(COLLECTION, Sha256.base64Url(text), Optional.of(text));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

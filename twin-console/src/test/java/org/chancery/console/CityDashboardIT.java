@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.engine.Sha256;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -29,7 +30,6 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.AlertService;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
-import org.chancery.engine.TextHash;
 import org.chancery.engine.UserTaskService;
 import org.chancery.testkit.Suite;
 import org.chancery.twin.CityEntity;
@@ -366,7 +366,7 @@ class CityDashboardIT extends CityDashboardFixture {
         navigateInApp(page, "case/" + number);
         page.locator(".case-page .exhibits summary").last().press("Enter");
         String file = page.locator(".exhibits a").getAttribute("href");
-        assertThat(TextHash.of(page.request().get(file).text())).isEqualTo(stuck.evidence());
+        assertThat(Sha256.base64Url(page.request().get(file).text())).isEqualTo(stuck.evidence());
         screens.screenshot(page, "city-case-evidence");
         assertThat(openAs("founder", "en").request().get(file).status()).isEqualTo(404);
         opened.forEach(Page::close);

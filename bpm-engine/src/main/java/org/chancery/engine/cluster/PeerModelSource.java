@@ -3,12 +3,11 @@ package org.chancery.engine.cluster;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import org.chancery.engine.hash.Sha256;
+import org.chancery.engine.Sha256;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.ConformanceCheckerFactory;
@@ -68,7 +67,7 @@ public final class PeerModelSource implements ConformanceCheckerFactory.ModelSou
         while (!notFound && !stopped.getAsBoolean()) {
             for (ClusterMembership.Node node : members.membership().nodes()) {
                 byte[] response = fetch(node.id(), request);
-                if (hash(response).equals(sha256)) {
+                if (Sha256.base64Url(response).equals(sha256)) {
                     return Optional.of(response);
                 }
                 notFound |= response.length == 0;
@@ -87,9 +86,5 @@ public final class PeerModelSource implements ConformanceCheckerFactory.ModelSou
             LOG.debug("Could not fetch a model from {}", member, e);
             return NOT_YET;
         }
-    }
-
-    private static String hash(byte[] file) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(file));
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.engine.documents;
 
+import org.chancery.engine.AesGcm;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -81,7 +82,7 @@ record CaseDocumentStore(
         String address = key.contentAddress(number, content);
         contents.store(actor, number, address, key, content);
 
-        byte[] salt = JointKey.randomBytes(SALT_BYTES);
+        byte[] salt = AesGcm.randomBytes(SALT_BYTES);
         byte[] text = UploadTypeDetector.sanitizeName(name, type).getBytes(StandardCharsets.UTF_8);
         byte[] label = ByteBuffer.allocate(SALT_BYTES + text.length)
                 .put(salt)

@@ -1,5 +1,7 @@
 package org.chancery.engine.documents;
 
+import org.chancery.engine.AesGcm;
+import org.chancery.engine.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -7,7 +9,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,10 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import javax.crypto.AEADBadTagException;
-import javax.crypto.Cipher;
-import javax.crypto.Mac;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -29,10 +26,6 @@ import org.chancery.ledger.SubjectKeyStore;
  * data binds it to its row, so it cannot be decrypted elsewhere.
  */
 public final class JointKey {
-
-    private static final int NONCE_BYTES = 12;
-    private static final int TAG_BITS = 128;
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Set<String> persons;
     private final byte[] secret;
@@ -45,14 +38,14 @@ public final class JointKey {
         persons = new TreeSet<>(keys.keySet());
         byte[] chain = bytes("chancery papers 1");
         for (String person : persons) {
-            chain = mac(keys.get(person), chain);
+            chain = Sha256.hmac(keys.get(person), chain);
         }
         secret = chain;
     }
 
     /** Returns a deterministic keyed hash, which reveals nothing about the content once the key is erased. */
     String contentAddress(String caseNumber, byte[] content) {
-        return base64Url(mac(mac(secret, bytes("address " + caseNumber)), content));
+        return base64Url(Sha256.hmac(Sha256.hmac(secret, bytes("address " + caseNumber)), content));
     }
 
     public byte[] encrypt(String associatedData, byte[] plain) {
@@ -62,11 +55,9 @@ public final class JointKey {
             for (String person : persons) {
                 out.writeUTF(person);
             }
-            byte[] nonce = randomBytes(NONCE_BYTES);
-            out.write(nonce);
-            out.write(cipher(Cipher.ENCRYPT_MODE, nonce, associatedData).doFinal(plain));
-        } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalStateException("AES-GCM is not available", e);
+            out.write(AesGcm.encrypt(encryptionKey(), bytes(associatedData), plain));
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot write the subject list", e);
         }
         return encrypted.toByteArray();
     }
@@ -85,9 +76,8 @@ public final class JointKey {
                 }
                 found.put(person, key.get());
             }
-            return Optional.of(new JointKey(found)
-                    .cipher(Cipher.DECRYPT_MODE, in.readNBytes(NONCE_BYTES), associatedData)
-                    .doFinal(in.readAllBytes()));
+            byte[] joint = new JointKey(found).encryptionKey();
+            return Optional.of(AesGcm.decrypt(joint, bytes(associatedData), in.readAllBytes()));
         } catch (AEADBadTagException e) {
             return Optional.empty();
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
@@ -112,32 +102,14 @@ public final class JointKey {
         return persons;
     }
 
-    private Cipher cipher(int mode, byte[] nonce, String associatedData) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, new SecretKeySpec(mac(secret, bytes("seal")), "AES"), new GCMParameterSpec(TAG_BITS, nonce));
-        cipher.updateAAD(bytes(associatedData));
-        return cipher;
+    private byte[] encryptionKey() {
+        return Sha256.hmac(secret, "seal");
     }
+
 
     /** HMAC-SHA-256 of the content under the salt, base64url. */
     static String commitment(byte[] salt, byte[] content) {
-        return base64Url(mac(salt, content));
-    }
-
-    static byte[] randomBytes(int length) {
-        byte[] bytes = new byte[length];
-        RANDOM.nextBytes(bytes);
-        return bytes;
-    }
-
-    private static byte[] mac(byte[] key, byte[] content) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(content);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("HMAC-SHA-256 is not available", e);
-        }
+        return base64Url(Sha256.hmac(salt, content));
     }
 
     private static String base64Url(byte[] hash) {

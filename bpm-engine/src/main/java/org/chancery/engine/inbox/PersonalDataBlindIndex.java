@@ -1,21 +1,18 @@
 package org.chancery.engine.inbox;
 
+import org.chancery.engine.AesGcm;
+import org.chancery.engine.Sha256;
 import static org.chancery.engine.json.JsonCodec.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -28,20 +25,15 @@ import org.chancery.ledger.SubjectKeyStore;
  */
 final class PersonalDataBlindIndex {
 
-    private static final String HMAC = "HmacSHA256";
-
     private final TransactionRunner transactions;
     private final SubjectKeyStore keys;
     private final InboxLayoutCache layouts;
-    private final SecretKeySpec secret;
+    private final byte[] secret = AesGcm.randomBytes(32);
 
     PersonalDataBlindIndex(TransactionRunner transactions, SubjectKeyStore keys, InboxLayoutCache layouts) {
         this.transactions = transactions;
         this.keys = keys;
         this.layouts = layouts;
-        byte[] secretBytes = new byte[32];
-        new SecureRandom().nextBytes(secretBytes);
-        this.secret = new SecretKeySpec(secretBytes, HMAC);
     }
 
     /**
@@ -97,14 +89,6 @@ final class PersonalDataBlindIndex {
     }
 
     int token(String normalized) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(secret);
-            return ByteBuffer.wrap(mac.doFinal(normalized.getBytes(StandardCharsets.UTF_8)))
-                            .getInt()
-                    >>> Byte.SIZE;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("HMAC-SHA-256 is not available", e);
-        }
+        return ByteBuffer.wrap(Sha256.hmac(secret, normalized)).getInt() >>> Byte.SIZE;
     }
 }

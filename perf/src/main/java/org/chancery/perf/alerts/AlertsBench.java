@@ -1,5 +1,6 @@
 package org.chancery.perf.alerts;
 
+import org.chancery.engine.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.chancery.engine.CityCaseService;
-import org.chancery.engine.TextHash;
 import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
 import org.chancery.engine.conformance.DmnDecision;
 import org.chancery.perf.BenchArguments;
@@ -72,7 +72,7 @@ public final class AlertsBench {
         try (InputStream in = AlertsBench.class.getResourceAsStream("/decisions/" + decision + ".dmn")) {
             byte[] file = in.readAllBytes();
             return new StandaloneDecisionEvaluator(DmnDecision.read(file).get(decision), inputs)
-                    .evaluate(1, TextHash.of(new String(file, StandardCharsets.UTF_8)));
+                    .evaluate(1, Sha256.base64Url(new String(file, StandardCharsets.UTF_8)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,7 +1,6 @@
 package org.chancery.console.nodes;
 
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
+import org.chancery.engine.Sha256;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.function.BiFunction;
@@ -48,10 +47,8 @@ final class MembershipChangeFormatter {
     /** Returns the certificate's fingerprint as the joining node printed it. */
     private static String fingerprint(String certificate) {
         try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256")
-                            .digest(Base64.getDecoder().decode(certificate)));
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            return HexFormat.of().formatHex(Sha256.of(Base64.getDecoder().decode(certificate)));
+        } catch (IllegalArgumentException e) {
             return "–";
         }
     }

@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import org.chancery.engine.Sha256;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -46,12 +47,12 @@ final class FederatedAccounts {
                                 new TreeSet<>(grant.groups()))
                         .toString());
         this.settingsStamp = STAMP_PREFIX
-                + TextFingerprint.of(Stream.concat(Stream.of(provider.issuer(), provider.clientId()), grants.sorted())
+                + Sha256.base64Url(Stream.concat(Stream.of(provider.issuer(), provider.clientId()), grants.sorted())
                         .collect(Collectors.joining("\n")));
     }
 
     String pseudonym(String subject) {
-        ByteBuffer hash = ByteBuffer.wrap(TextFingerprint.bytes(provider.issuer() + "\n" + subject));
+        ByteBuffer hash = ByteBuffer.wrap(Sha256.of(provider.issuer() + "\n" + subject));
         return "p-" + new UUID(hash.getLong(), hash.getLong());
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import org.chancery.engine.Sha256;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -152,6 +153,6 @@ final class LoginTicketService {
 
     /** Includes the demo flag, so that logins with the public demo password are invalid outside demo mode. */
     String credentialStamp(UserAccount account) {
-        return TextFingerprint.of((demo ? "demo " : "") + account.passwordHash());
+        return Sha256.base64Url((demo ? "demo " : "") + account.passwordHash());
     }
 }

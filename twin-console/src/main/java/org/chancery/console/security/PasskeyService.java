@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import org.chancery.engine.Sha256;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.util.List;
@@ -110,7 +111,7 @@ public final class PasskeyService {
                 isUnexpired(challenge) ? verifier.obtain().verifyRegistration(challenge, response) : Optional.empty();
         made.ifPresent(one -> logins.addPasskey(
                 account.actor(),
-                TextFingerprint.of(one.id()),
+                Sha256.base64Url(one.id()),
                 name,
                 JSON.writeValueAsString(new Credential(challenge.site(), tickets.credentialStamp(account), one))));
         return made.isPresent();
@@ -121,7 +122,7 @@ public final class PasskeyService {
         Optional<WebAuthnVerifier.Assertion> assertion =
                 isUnexpired(challenge) ? verifier.obtain().parseAssertion(response) : Optional.empty();
         return assertion
-                .flatMap(one -> logins.findPasskey(TextFingerprint.of(one.id())))
+                .flatMap(one -> logins.findPasskey(Sha256.base64Url(one.id())))
                 .flatMap(passkey -> accounts.findLocal(passkey.person())
                         .map(owner ->
                                 new Attempt(Optional.of(owner), verify(challenge, assertion.get(), passkey, owner))))
@@ -174,6 +175,6 @@ public final class PasskeyService {
     }
 
     private static byte[] userHandle(UserAccount account) {
-        return TextFingerprint.bytes("passkeys of " + account.personId());
+        return Sha256.of("passkeys of " + account.personId());
     }
 }

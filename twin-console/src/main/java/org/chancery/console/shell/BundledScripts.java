@@ -1,9 +1,7 @@
 package org.chancery.console.shell;
 
+import org.chancery.engine.Sha256;
 import com.vaadin.flow.component.UI;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -23,15 +21,7 @@ public enum BundledScripts {
 
     /** The browser loads the script before it processes the rest of this response. */
     public void load(UI ui) {
-        ui.getPage().addDynamicImport("return window.Vaadin.Flow.loadOnDemand('" + chunkId() + "');");
-    }
-
-    private String chunkId() {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(route.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        String chunkId = HexFormat.of().formatHex(Sha256.of(route));
+        ui.getPage().addDynamicImport("return window.Vaadin.Flow.loadOnDemand('" + chunkId + "');");
     }
 }

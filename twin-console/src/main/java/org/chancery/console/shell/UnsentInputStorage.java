@@ -1,10 +1,7 @@
 package org.chancery.console.shell;
 
+import org.chancery.engine.Sha256;
 import com.vaadin.flow.component.UI;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Base64;
 import org.chancery.console.account.CurrentUser;
 
 /**
@@ -22,7 +19,7 @@ public final class UnsentInputStorage {
 
     /** Returns the storage key for the current user's input in a form on the current page. */
     public static String storageKey(UI ui, String schema) {
-        return userPrefix() + ui.getActiveViewLocation().getPathWithQueryParameters() + "#" + digest(schema);
+        return userPrefix() + ui.getActiveViewLocation().getPathWithQueryParameters() + "#" + Sha256.base64Url(schema);
     }
 
     public static void remove(UI ui, String key) {
@@ -43,16 +40,5 @@ public final class UnsentInputStorage {
     private static String userPrefix() {
         return KEY_PREFIX
                 + CurrentUser.find().map(person -> person.account().personId()).orElse("-") + "/";
-    }
-
-    private static String digest(String schema) {
-        try {
-            return Base64.getUrlEncoder()
-                    .withoutPadding()
-                    .encodeToString(
-                            MessageDigest.getInstance("SHA-256").digest(schema.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
     }
 }

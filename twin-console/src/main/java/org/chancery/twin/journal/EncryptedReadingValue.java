@@ -1,14 +1,11 @@
 package org.chancery.twin.journal;
 
+import org.chancery.engine.AesGcm;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import javax.crypto.Cipher;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.chancery.engine.HouseholdKeyProvider;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Salt;
@@ -25,11 +22,8 @@ import org.chancery.twin.SensorReading;
  *     ciphertext to the device, attribute, time and sequence.
  */
 public record EncryptedReadingValue(int tenancy, Hash leaf, byte[] ciphertext) {
-
-    private static final int NONCE_BYTES = 12;
-    private static final int TAG_BITS = 128;
     private static final int PADDING_BYTES = 16;
-    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final byte[] NO_ASSOCIATED_DATA = {};
 
     /** Encoded by index, because the length of a name would leak. Append only; never reorder. */
     private static final List<ReadingQuality> QUALITIES = List.of(
@@ -55,8 +49,7 @@ public record EncryptedReadingValue(int tenancy, Hash leaf, byte[] ciphertext) {
         }
         SensorReading reading = (SensorReading) TwinEventCodec.decode(
                 TwinEventCodec.encode(reported)); // normalised to the form that every node will decode
-        byte[] nonce = randomBytes(NONCE_BYTES);
-        Salt salt = new Salt(randomBytes(Salt.LENGTH));
+        Salt salt = new Salt(AesGcm.randomBytes(Salt.LENGTH));
         byte[] encoded = new BinaryEncoder()
                 .writeLong(QUALITIES.indexOf(reading.quality()))
                 .writeValue(reading.value())
@@ -65,13 +58,7 @@ public record EncryptedReadingValue(int tenancy, Hash leaf, byte[] ciphertext) {
                 .put(salt.bytes())
                 .put(encoded)
                 .array();
-        byte[] ciphertext = Arrays.copyOf(nonce, NONCE_BYTES + plain.length + TAG_BITS / Byte.SIZE);
-        try {
-            createCipher(Cipher.ENCRYPT_MODE, key.secret(), nonce)
-                    .doFinal(plain, 0, plain.length, ciphertext, NONCE_BYTES);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("AES-GCM is not available", e);
-        }
+        byte[] ciphertext = AesGcm.encrypt(key.secret(), NO_ASSOCIATED_DATA, plain);
         EncryptedReadingValue value = new EncryptedReadingValue(
                 key.tenancy(), BatchMerkleTree.leaf(EventBatch.toMeasurement(reading), salt), ciphertext);
         boolean rejected = reading.quality().verdict() == ReadingQuality.Verdict.REJECT;
@@ -84,8 +71,7 @@ public record EncryptedReadingValue(int tenancy, Hash leaf, byte[] ciphertext) {
      */
     public Optional<Decrypted> decrypt(SensorReading encrypted, byte[] key) {
         try {
-            byte[] plain = createCipher(Cipher.DECRYPT_MODE, key, ciphertext)
-                    .doFinal(ciphertext, NONCE_BYTES, ciphertext.length - NONCE_BYTES);
+            byte[] plain = AesGcm.decrypt(key, NO_ASSOCIATED_DATA, ciphertext);
             Salt salt = new Salt(Arrays.copyOf(plain, Salt.LENGTH));
             BinaryDecoder in = new BinaryDecoder(Arrays.copyOfRange(plain, Salt.LENGTH, plain.length));
             ReadingQuality quality = QUALITIES.get(in.readInt());
@@ -98,21 +84,8 @@ public record EncryptedReadingValue(int tenancy, Hash leaf, byte[] ciphertext) {
         }
     }
 
-    /** @param nonce an array that starts with the nonce */
-    private static Cipher createCipher(int mode, byte[] key, byte[] nonce) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
-        return cipher;
-    }
-
     private static SensorReading withValue(SensorReading it, Object value, ReadingQuality quality) {
         return new SensorReading(it.device(), it.attribute(), it.at(), value, it.sequence(), quality);
-    }
-
-    private static byte[] randomBytes(int length) {
-        byte[] bytes = new byte[length];
-        RANDOM.nextBytes(bytes);
-        return bytes;
     }
 
     @Override

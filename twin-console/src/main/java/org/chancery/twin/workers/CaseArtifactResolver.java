@@ -1,5 +1,6 @@
 package org.chancery.twin.workers;
 
+import org.chancery.engine.Sha256;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -7,7 +8,6 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.Engine;
-import org.chancery.engine.TextHash;
 import org.chancery.twin.AlertEvidence;
 import org.chancery.twin.CaseArtifact;
 import org.chancery.twin.TwinReadModel;
@@ -45,7 +45,7 @@ public record CaseArtifactResolver(Engine engine, TwinReadModel readModel) {
     private Optional<String> loadText(String collection, String hash) {
         return readModel
                 .document(collection, hash)
-                .filter(text -> TextHash.of(text).equals(hash))
+                .filter(text -> Sha256.base64Url(text).equals(hash))
                 .filter(text -> ID_DELIMITER.splitAsStream(text).noneMatch(readModel::isPersonal));
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.twin.workers;
 
+import org.chancery.engine.Sha256;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.TextHash;
 import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.DeviceCommandService;
 import org.chancery.twin.TwinEvent;
@@ -165,7 +165,7 @@ record DeviceCommandIssuer(TwinJournal journal, TwinReadModel readModel, DeviceC
                     .ifPresent(reading -> text.append(
                             "read %s %s %s\n".formatted(reading.at(), reading.sequence(), reading.value())));
         }
-        String hash = TextHash.of(text.toString());
+        String hash = Sha256.base64Url(text.toString());
         journal.append(List.of(new TwinEvent.DocumentStored(COLLECTION, hash, Optional.of(text.toString()))));
         return hash;
     }

@@ -1,5 +1,6 @@
 package org.chancery.twin.alerting;
 
+import org.chancery.engine.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.CityServices.TWIN;
@@ -28,7 +29,6 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.TextHash;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
@@ -155,7 +155,7 @@ class AlertRuleEngineTest {
         List<String> members = List.of(detector("failover"));
         String id = alerts.raise(
                 TWIN,
-                new AlertService.Breach("congestion", corridor, members, 2, 70, 35, TextHash.of(""), "ctt", corridor));
+                new AlertService.Breach("congestion", corridor, members, 2, 70, 35, Sha256.base64Url(""), "ctt", corridor));
         startRuleEngine();
         twin.becomeLeader();
         assertThat(awaitAlertWithCase(corridor).id()).isEqualTo(id);

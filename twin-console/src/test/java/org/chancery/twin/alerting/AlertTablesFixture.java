@@ -1,5 +1,6 @@
 package org.chancery.twin.alerting;
 
+import org.chancery.engine.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.CityCaseService;
-import org.chancery.engine.TextHash;
 import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
 import org.chancery.engine.conformance.DmnDecision;
 
@@ -24,7 +24,7 @@ final class AlertTablesFixture {
             String file = file(decision);
             DmnDecision table =
                     DmnDecision.read(file.getBytes(StandardCharsets.UTF_8)).get(decision);
-            return new StandaloneDecisionEvaluator(table, inputs).evaluate(1, TextHash.of(file));
+            return new StandaloneDecisionEvaluator(table, inputs).evaluate(1, Sha256.base64Url(file));
         });
     }
 

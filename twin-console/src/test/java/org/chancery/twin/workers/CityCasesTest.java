@@ -1,5 +1,6 @@
 package org.chancery.twin.workers;
 
+import org.chancery.engine.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.twin.workers.CityJobFixture.CORRIDOR;
@@ -24,7 +25,6 @@ import org.chancery.engine.CityCaseService.Job;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.TextHash;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
@@ -221,7 +221,7 @@ class CityCasesTest {
 
         assertThat(status(number)).isEqualTo(CaseService.Status.GRANTED);
         assertThat(artifacts.resolve(OPERATOR, number))
-                .allMatch(one -> records.contains(TextHash.of(one.text().orElseThrow())))
+                .allMatch(one -> records.contains(Sha256.base64Url(one.text().orElseThrow())))
                 .extracting(CaseArtifact::kind)
                 .containsExactly(CaseArtifact.Kind.EVIDENCE, CaseArtifact.Kind.ORDERS, CaseArtifact.Kind.ORDERS);
         assertThatThrownBy(() -> artifacts.resolve(INSPECTOR, number)).isInstanceOf(EngineException.NotFound.class);
@@ -241,8 +241,8 @@ class CityCasesTest {
 
     private static String storeEvidence(String evidence) {
         city.twin.append(
-                new TwinEvent.DocumentStored(AlertEvidence.COLLECTION, TextHash.of(evidence), Optional.of(evidence)));
-        return TextHash.of(evidence);
+                new TwinEvent.DocumentStored(AlertEvidence.COLLECTION, Sha256.base64Url(evidence), Optional.of(evidence)));
+        return Sha256.base64Url(evidence);
     }
 
     private static Actor clerk(String group) {

@@ -1,5 +1,6 @@
 package org.chancery.twin.workers;
 
+import org.chancery.engine.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.twin.workers.CityJobFixture.CORRIDOR;
 
@@ -17,7 +18,6 @@ import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.CityCase;
 import org.chancery.engine.CityCaseService.Job;
 import org.chancery.engine.CityServices;
-import org.chancery.engine.TextHash;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestFault;
@@ -158,7 +158,7 @@ class CityJobHandlersTest {
                 .readModel()
                 .document(DeviceCommandIssuer.COLLECTION, (String) result.get("ordersHash"))
                 .orElseThrow();
-        assertThat(TextHash.of(stored)).isEqualTo(result.get("ordersHash"));
+        assertThat(Sha256.base64Url(stored)).isEqualTo(result.get("ordersHash"));
         assertThat(stored).contains(" SENT\n", " CONFIRMED\n", "read 2026-11-23T00:00:00Z 7 peak\n");
     }
 

@@ -1,5 +1,6 @@
-package org.chancery.engine.hash;
+package org.chancery.engine;
 
+import java.util.Base64;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -21,6 +22,16 @@ public final class Sha256 {
     public static byte[] of(String text) {
         return of(text.getBytes(StandardCharsets.UTF_8));
     }
+
+    /** Returns the hash as 43 characters of unpadded base64url. */
+    public static String base64Url(byte[] content) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(of(content));
+    }
+
+    public static String base64Url(String text) {
+        return base64Url(text.getBytes(StandardCharsets.UTF_8));
+    }
+
 
     /** Returns a new digest for incremental hashing. */
     public static MessageDigest newDigest() {
