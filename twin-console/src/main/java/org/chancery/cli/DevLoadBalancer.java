@@ -1,5 +1,6 @@
 package org.chancery.cli;
 
+import org.chancery.engine.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -61,8 +62,8 @@ final class DevLoadBalancer implements AutoCloseable {
     /** @param failoverTimeout how long a node may be unready before traffic moves to a ready one */
     static DevLoadBalancer open(ServerSocket serverSocket, List<NodeProcess> nodes, Duration failoverTimeout) {
         DevLoadBalancer open = new DevLoadBalancer(serverSocket, nodes, failoverTimeout);
-        Thread.ofPlatform().daemon().name("front-door").start(open::accept);
-        Thread.ofPlatform().daemon().name("front-door-watch").start(open::monitorReadiness);
+        DaemonThreads.named("front-door").start(open::accept);
+        DaemonThreads.named("front-door-watch").start(open::monitorReadiness);
         return open;
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.engine.admin;
 
+import org.chancery.engine.DaemonThreads;
 import java.sql.Connection;
 import java.time.InstantSource;
 import java.util.List;
@@ -66,7 +67,7 @@ final class BatchExecutor implements Runnable {
     /** Starts processing in the background and returns immediately. */
     void start() {
         if (working.compareAndSet(false, true)) {
-            Thread.ofPlatform().daemon().name("batches").start(this::processAll);
+            DaemonThreads.named("batches").start(this::processAll);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.engine.backtest;
 
+import org.chancery.engine.DaemonThreads;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ public final class DefaultBacktestService implements BacktestService {
         List<BacktestCandidate> cases = BacktestCandidate.select(request, running);
         BacktestJob job = new BacktestJob(actor.personId(), request.files().hash(), baseline, now, cases.size());
         register(job);
-        Thread.ofPlatform().daemon().name("backtest").start(() -> job.run(evaluator, cases, skipped));
+        DaemonThreads.named("backtest").start(() -> job.run(evaluator, cases, skipped));
         return job.id;
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.engine.h2;
 
+import org.chancery.engine.DaemonThreads;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -46,7 +47,7 @@ final class SavepointScheduler implements AutoCloseable {
                 .getStore();
         this.file = file;
         this.writers = writers;
-        this.thread = Thread.ofPlatform().name("save-points").daemon().start(() -> run(interval));
+        this.thread = DaemonThreads.named("save-points").start(() -> run(interval));
     }
 
     private void run(Duration interval) {

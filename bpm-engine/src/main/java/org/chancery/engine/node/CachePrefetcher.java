@@ -1,8 +1,8 @@
 package org.chancery.engine.node;
 
+import org.chancery.engine.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -26,8 +26,7 @@ public final class CachePrefetcher implements AutoCloseable {
     }
 
     private final List<Task> tasks = new CopyOnWriteArrayList<>();
-    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
-            task -> Thread.ofPlatform().daemon().name("read-ahead").unstarted(task));
+    private final ScheduledExecutorService executor = DaemonThreads.scheduler("read-ahead");
 
     void add(Task task) {
         tasks.add(task);

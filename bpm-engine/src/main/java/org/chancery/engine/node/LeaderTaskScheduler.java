@@ -1,9 +1,9 @@
 package org.chancery.engine.node;
 
+import org.chancery.engine.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -23,8 +23,7 @@ public final class LeaderTaskScheduler implements AutoCloseable {
     /** @param tasks each must be safe to run again at any time */
     LeaderTaskScheduler(List<Runnable> tasks, Duration interval) {
         this.tasks = List.copyOf(tasks);
-        this.executor = Executors.newSingleThreadScheduledExecutor(
-                runnable -> Thread.ofPlatform().daemon().name("rounds").unstarted(runnable));
+        this.executor = DaemonThreads.scheduler("rounds");
         executor.scheduleWithFixedDelay(this::runAll, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 

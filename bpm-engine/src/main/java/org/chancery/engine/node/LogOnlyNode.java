@@ -1,8 +1,8 @@
 package org.chancery.engine.node;
 
+import org.chancery.engine.DaemonThreads;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.chancery.engine.cluster.PeerModelSource;
@@ -23,8 +23,7 @@ public final class LogOnlyNode implements AutoCloseable {
     private static final long POLL_INTERVAL_MILLIS = 1_000;
 
     private final Ledger main;
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("shards").factory());
+    private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("shards");
 
     /** Names of the shards that have a checker. Confined to the scheduler thread. */
     private final Set<String> attachedShards = new HashSet<>();

@@ -1,5 +1,6 @@
 package org.chancery.engine.node;
 
+import org.chancery.engine.DaemonThreads;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Deploys new or changed services once: at start-up, or when a standby first becomes leader. */
@@ -26,7 +27,7 @@ public final class StartupDeployer {
 
     public void deployOnceAsync() {
         if (!done.get()) {
-            Thread.ofPlatform().daemon().name("deploy-services").start(this::deployOnce);
+            DaemonThreads.named("deploy-services").start(this::deployOnce);
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.engine.notification;
 
+import org.chancery.engine.DaemonThreads;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -78,7 +79,7 @@ public final class OutboxDispatcher implements Runnable {
     @Override
     public void run() {
         if (running.compareAndSet(false, true)) {
-            Thread.ofPlatform().daemon().name("courier-" + channel.name()).start(this::drain);
+            DaemonThreads.named("courier-" + channel.name()).start(this::drain);
         }
     }
 

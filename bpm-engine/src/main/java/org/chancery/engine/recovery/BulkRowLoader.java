@@ -1,5 +1,6 @@
 package org.chancery.engine.recovery;
 
+import org.chancery.engine.DaemonThreads;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -100,7 +101,7 @@ final class BulkRowLoader {
         int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
         List<CompletableFuture<Void>> workers = Stream.generate(() -> CompletableFuture.runAsync(
                         () -> drain(tables),
-                        task -> Thread.ofPlatform().daemon().name("row-load").start(task)))
+                        task -> DaemonThreads.named("row-load").start(task)))
                 .limit(threads)
                 .toList();
         try {

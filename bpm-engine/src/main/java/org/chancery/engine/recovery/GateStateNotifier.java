@@ -1,5 +1,6 @@
 package org.chancery.engine.recovery;
 
+import org.chancery.engine.DaemonThreads;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -67,7 +68,7 @@ final class GateStateNotifier {
         if (notifiedOpen) {
             notifiedOpen = false;
             closing = Optional.of(
-                    Thread.ofPlatform().name("gate-closing").daemon().start(listener::onClosed));
+                    DaemonThreads.named("gate-closing").start(listener::onClosed));
         }
     }
 

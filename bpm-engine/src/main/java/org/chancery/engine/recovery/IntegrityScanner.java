@@ -1,5 +1,6 @@
 package org.chancery.engine.recovery;
 
+import org.chancery.engine.DaemonThreads;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -98,9 +99,7 @@ public final class IntegrityScanner implements AutoCloseable {
         this.clock = clock;
         this.file = file;
         this.interval = interval;
-        this.thread = Thread.ofPlatform()
-                .name("self-check")
-                .daemon()
+        this.thread = DaemonThreads.named("self-check")
                 .priority(Thread.MIN_PRIORITY)
                 .unstarted(this::run);
     }

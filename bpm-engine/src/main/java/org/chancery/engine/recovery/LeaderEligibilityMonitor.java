@@ -1,5 +1,6 @@
 package org.chancery.engine.recovery;
 
+import org.chancery.engine.DaemonThreads;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
@@ -43,7 +44,7 @@ final class LeaderEligibilityMonitor implements AutoCloseable {
             ClusterMessaging members, LeadershipCandidacy candidacy, BooleanSupplier differs) {
         LeaderEligibilityMonitor monitor = new LeaderEligibilityMonitor(members, candidacy, differs);
         members.registerHandler(TOPIC, request -> candidacy.canWrite() && !differs.getAsBoolean() ? YES : NO);
-        Thread.ofPlatform().name("standing-back").daemon().start(monitor::run);
+        DaemonThreads.named("standing-back").start(monitor::run);
         return monitor;
     }
 

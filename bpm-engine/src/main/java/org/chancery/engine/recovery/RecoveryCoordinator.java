@@ -1,5 +1,6 @@
 package org.chancery.engine.recovery;
 
+import org.chancery.engine.DaemonThreads;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
@@ -97,7 +98,7 @@ public final class RecoveryCoordinator implements AutoCloseable {
         this.ledgerIdentity = new LedgerIdentityCheck(ledger, database, gate.appliedLeaves());
         this.replay = new LeafReplayer(ledger, database, gate.schema(), gate.appliedLeaves());
         this.databaseIdentity = new DatabaseIdentityCheck(database, gate.appliedLeaves(), gate.schema());
-        this.thread = Thread.ofPlatform().name("gate-keeper").daemon().unstarted(this::runLoop);
+        this.thread = DaemonThreads.named("gate-keeper").unstarted(this::runLoop);
     }
 
     public void start() {

@@ -1,5 +1,6 @@
 package org.chancery.engine.recovery;
 
+import org.chancery.engine.DaemonThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -54,9 +55,7 @@ final class StateSnapshotWriter implements AutoCloseable {
             state.close(); // skip this snapshot; another will follow
             return;
         }
-        writer = Optional.of(Thread.ofPlatform()
-                .name("snapshot")
-                .daemon()
+        writer = Optional.of(DaemonThreads.named("snapshot")
                 .priority(Thread.MIN_PRIORITY)
                 .start(() -> write(state)));
     }

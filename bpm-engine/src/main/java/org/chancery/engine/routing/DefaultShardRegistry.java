@@ -1,5 +1,6 @@
 package org.chancery.engine.routing;
 
+import org.chancery.engine.DaemonThreads;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
@@ -47,8 +48,7 @@ public final class DefaultShardRegistry implements ShardRegistry, AutoCloseable 
     private final BiFunction<String, Ledger, Engine> engineFactory;
     private final Map<String, ShardSupervisor> additional = new ConcurrentSkipListMap<>();
     private final AtomicBoolean changed = new AtomicBoolean();
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("shards").factory());
+    private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("shards");
 
     /** @param engineFactory starts a shard's engine on its ledger */
     public DefaultShardRegistry(

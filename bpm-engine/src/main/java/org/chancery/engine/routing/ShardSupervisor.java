@@ -1,5 +1,6 @@
 package org.chancery.engine.routing;
 
+import org.chancery.engine.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,7 @@ final class ShardSupervisor {
         this.engineFactory = engineFactory;
         this.status = new ShardRegistry.Shard(name, jurisdictions, Optional.empty(), Optional.empty());
         this.stopped = CompletableFuture.runAsync(
-                this::run, Thread.ofPlatform().daemon().name("shard-" + name)::start);
+                this::run, DaemonThreads.named("shard-" + name)::start);
     }
 
     private void run() {

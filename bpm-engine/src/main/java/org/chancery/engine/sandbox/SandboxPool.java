@@ -1,5 +1,6 @@
 package org.chancery.engine.sandbox;
 
+import org.chancery.engine.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,7 +33,7 @@ public final class SandboxPool<E extends SandboxPool.PooledEngine> {
     private final Semaphore permits = new Semaphore(MAX_ENGINES, true);
     private final List<IdleEngine<E>> idle = new ArrayList<>();
     private final ScheduledThreadPoolExecutor evictor = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("scenario-idle").factory());
+            1, DaemonThreads.named("scenario-idle").factory());
 
     /** The operations that the pool needs from an engine. */
     public interface PooledEngine {
@@ -94,7 +95,7 @@ public final class SandboxPool<E extends SandboxPool.PooledEngine> {
         AtomicBoolean awaited =
                 new AtomicBoolean(true); // a separate flag, because FEEL clears the thread's interrupt status
         FutureTask<T> task = new FutureTask<>(() -> runWithEngine(others, files, work, awaited::get));
-        Thread.ofPlatform().daemon().name("scenario").start(() -> {
+        DaemonThreads.named("scenario").start(() -> {
             try {
                 task.run();
             } finally {

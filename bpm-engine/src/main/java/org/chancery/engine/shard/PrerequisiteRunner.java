@@ -1,5 +1,6 @@
 package org.chancery.engine.shard;
 
+import org.chancery.engine.DaemonThreads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -23,7 +24,7 @@ public final class PrerequisiteRunner {
     static <T> T call(Supplier<T> prerequisite) {
         try {
             return CompletableFuture.supplyAsync(
-                            prerequisite, Thread.ofPlatform().daemon().name("beforehand")::start)
+                            prerequisite, DaemonThreads.named("beforehand")::start)
                     .join();
         } catch (CompletionException e) {
             throw switch (e.getCause()) {

@@ -1,5 +1,6 @@
 package org.chancery.console.inbox;
 
+import org.chancery.engine.DaemonThreads;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.Tag;
@@ -194,7 +195,7 @@ class BulkActionDialog extends HtmlContainer {
     private static void runInBackground(
             Supplier<Optional<EngineException>> work, Consumer<Optional<EngineException>> onEnd) {
         Consumer<Optional<EngineException>> update = UI.getCurrent().accessLater(onEnd::accept, () -> {});
-        Thread.ofPlatform().daemon().name("bulk").start(() -> update.accept(work.get()));
+        DaemonThreads.named("bulk").start(() -> update.accept(work.get()));
     }
 
     private Optional<EngineException> runSteps(Runnable step, BooleanSupplier more, Consumer<Integer> progress) {

@@ -1,5 +1,6 @@
 package org.chancery.console.observability;
 
+import org.chancery.engine.DaemonThreads;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -7,7 +8,6 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Clock;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.chancery.engine.Engine;
@@ -28,8 +28,7 @@ class ShardMetrics implements MeterBinder, AutoCloseable {
 
     private final ShardRegistry shards;
     private final Clock clock;
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("shard-metrics").daemon().factory());
+    private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("shard-metrics");
 
     ShardMetrics(ShardRegistry shards, Clock clock) {
         this.shards = shards;

@@ -1,9 +1,9 @@
 package org.chancery.console.organisation;
 
+import org.chancery.engine.DaemonThreads;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -27,8 +27,7 @@ public final class StaffSynchronizer implements AutoCloseable {
 
     private final Supplier<List<Actor>> accounts;
     private final Consumer<List<Actor>> enrol;
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("staff-roll").daemon().factory());
+    private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("staff-roll");
     private final Set<Actor> enrolled = new HashSet<>();
 
     /** @param enrol see {@link org.chancery.engine.OrganisationService#enrol} */

@@ -1,5 +1,6 @@
 package org.chancery.console.release;
 
+import org.chancery.engine.DaemonThreads;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Div;
@@ -41,7 +42,7 @@ class EvidenceDetailsPanel extends Div {
         results.removeAll();
         results.add(new Paragraph(getTranslation("enact.second-look.waiting")));
         ModelFiles files = draft.files();
-        Thread.ofPlatform().daemon().name("second-look").start(() -> {
+        DaemonThreads.named("second-look").start(() -> {
             Runnable render = runChecks(files);
             try {
                 ui.access(() -> {

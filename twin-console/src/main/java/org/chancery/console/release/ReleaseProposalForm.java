@@ -1,5 +1,6 @@
 package org.chancery.console.release;
 
+import org.chancery.engine.DaemonThreads;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Div;
@@ -137,7 +138,7 @@ class ReleaseProposalForm extends Div {
         evidenceArea.removeAll();
         evidenceArea.add(waiting);
         evidenceArea.getElement().appendChild(bar);
-        Thread.ofPlatform().daemon().name("evidence").start(() -> {
+        DaemonThreads.named("evidence").start(() -> {
             Runnable render = collectEvidence();
             try {
                 ui.access(() -> {

@@ -1,6 +1,6 @@
 package org.chancery.console.security;
 
-import java.util.concurrent.Executors;
+import org.chancery.engine.DaemonThreads;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -19,8 +19,7 @@ public final class ErasedNameCleaner implements AutoCloseable {
 
     private final AccountStore accounts;
     private final Predicate<String> erased;
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("erased-names").daemon().factory());
+    private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("erased-names");
 
     /** @param erased tests whether the subject key for a pseudonym was destroyed */
     public ErasedNameCleaner(AccountStore accounts, Predicate<String> erased) {

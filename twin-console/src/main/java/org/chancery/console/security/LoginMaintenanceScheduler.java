@@ -1,8 +1,8 @@
 package org.chancery.console.security;
 
+import org.chancery.engine.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -20,8 +20,8 @@ final class LoginMaintenanceScheduler implements AutoCloseable {
     private static final Duration FINAL_FLUSH_TIMEOUT = Duration.ofSeconds(2);
 
     private final LoginAuditBuffer journal;
-    private final ScheduledExecutorService flushExecutor = newScheduler("login-journal");
-    private final ScheduledExecutorService sweepExecutor = newScheduler("login-sweep");
+    private final ScheduledExecutorService flushExecutor = DaemonThreads.scheduler("login-journal");
+    private final ScheduledExecutorService sweepExecutor = DaemonThreads.scheduler("login-sweep");
     private boolean warned;
 
     LoginMaintenanceScheduler(LoginAuditBuffer journal, LoginSessionRegistry sessions, Duration flushInterval) {
@@ -30,11 +30,6 @@ final class LoginMaintenanceScheduler implements AutoCloseable {
         flushExecutor.scheduleWithFixedDelay(() -> flush(false), millis, millis, TimeUnit.MILLISECONDS);
         sweepExecutor.scheduleWithFixedDelay(
                 () -> sweep(sessions), SWEEP_INTERVAL.toSeconds(), SWEEP_INTERVAL.toSeconds(), TimeUnit.SECONDS);
-    }
-
-    private static ScheduledExecutorService newScheduler(String name) {
-        return Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().name(name).daemon().factory());
     }
 
     private void flush(boolean stopping) {

@@ -1,5 +1,6 @@
 package org.chancery.console.shell;
 
+import org.chancery.engine.DaemonThreads;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.UIDetachedException;
@@ -52,7 +53,7 @@ public final class UiChangeBroadcaster implements AutoCloseable, ApplicationList
     private final ShardRegistry shards;
     private final AutoCloseable subscription;
     private final ScheduledThreadPoolExecutor scheduler = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("console-live").factory(), new DiscardPolicy());
+            1, DaemonThreads.named("console-live").factory(), new DiscardPolicy());
 
     /** Uses platform threads, because SQLite would pin the few carrier threads of virtual threads. */
     private final ExecutorService readers = new ThreadPoolExecutor(
@@ -61,7 +62,7 @@ public final class UiChangeBroadcaster implements AutoCloseable, ApplicationList
             1,
             TimeUnit.MINUTES,
             new SynchronousQueue<>(),
-            Thread.ofPlatform().daemon().name("console-reader").factory(),
+            DaemonThreads.named("console-reader").factory(),
             new DiscardPolicy());
 
     private Map<ShardRegistry.Shard, Optional<ShardStatus>> lastStatus;

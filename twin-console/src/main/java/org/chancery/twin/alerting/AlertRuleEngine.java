@@ -1,5 +1,6 @@
 package org.chancery.twin.alerting;
 
+import org.chancery.engine.DaemonThreads;
 import static org.chancery.engine.CityServices.TWIN;
 
 import java.time.Duration;
@@ -58,7 +59,7 @@ public final class AlertRuleEngine implements AutoCloseable {
     private final Instant deploymentDeadline;
 
     private final ExecutorService executor = Executors.newCachedThreadPool(
-            Thread.ofPlatform().daemon().name("twin-watch-", 0).factory());
+            DaemonThreads.numbered("twin-watch"));
     private final PollingLoop tableLoop = new PollingLoop();
     private final PollingLoop detectionLoop = new PollingLoop();
     private final PollingLoop reconcileLoop = new PollingLoop();

@@ -1,5 +1,6 @@
 package org.chancery.twin.ingest;
 
+import org.chancery.engine.DaemonThreads;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.hivemq.client.mqtt.MqttGlobalPublishFilter;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -37,8 +37,7 @@ final class InProcessGateway implements DeviceUplink {
     private final DeviceCommandHandler commandHandler;
     private final Map<String, DeviceMessage> lastMessages = new HashMap<>();
     private final Object connectionLock = new Object();
-    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("twin-gateway").daemon().factory());
+    private final ScheduledExecutorService executor = DaemonThreads.scheduler("twin-gateway");
 
     /** Null before the first connection. */
     private volatile Mqtt5AsyncClient client;

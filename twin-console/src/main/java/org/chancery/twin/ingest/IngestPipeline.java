@@ -1,5 +1,6 @@
 package org.chancery.twin.ingest;
 
+import org.chancery.engine.DaemonThreads;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -60,7 +61,7 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
     private final AtomicLong readingCount = new AtomicLong();
     private final AtomicLong faultCount = new AtomicLong();
     private final Thread thread =
-            Thread.ofPlatform().name("twin-intake").daemon().unstarted(this::run);
+            DaemonThreads.named("twin-intake").unstarted(this::run);
 
     /** Null unless this node is the leader. */
     private IngestLeaderState leaderState;

@@ -1,5 +1,6 @@
 package org.chancery.twin.journal;
 
+import org.chancery.engine.DaemonThreads;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -67,7 +68,7 @@ public final class JournalBatchWriter implements AutoCloseable {
         this.clock = clock;
         this.minInterval = minInterval.toNanos();
         this.nextWriteNanos = System.nanoTime() - BURST * this.minInterval;
-        this.thread = Thread.ofPlatform().name("twin-scribe").daemon().start(this::run);
+        this.thread = DaemonThreads.named("twin-scribe").start(this::run);
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.chancery.twin.ngsi;
 
+import org.chancery.engine.DaemonThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +50,7 @@ final class SubscriptionDispatcher implements AutoCloseable {
     private final EntityChangeTracker changes;
     private final BlockingQueue<QueuedChange> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
     private final Thread thread =
-            Thread.ofPlatform().name("ngsi-notifier").daemon().unstarted(this::run);
+            DaemonThreads.named("ngsi-notifier").unstarted(this::run);
     private final AutoCloseable journalListener;
 
     private volatile Map<String, Subscriber> subscribers = Map.of();

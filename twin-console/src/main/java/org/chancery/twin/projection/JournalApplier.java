@@ -1,5 +1,6 @@
 package org.chancery.twin.projection;
 
+import org.chancery.engine.DaemonThreads;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +74,7 @@ final class JournalApplier implements AutoCloseable {
         this.listener = listener;
         working = TwinProjection.open(directory, segmentEvents);
         visible = working;
-        thread = Thread.ofPlatform().name("twin-replay").daemon().unstarted(this::run);
+        thread = DaemonThreads.named("twin-replay").unstarted(this::run);
     }
 
     void start() {

@@ -1,5 +1,6 @@
 package org.chancery.twin.rdf;
 
+import org.chancery.engine.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -62,7 +63,7 @@ public final class JenaKnowledgeGraph implements KnowledgeGraph, AutoCloseable {
         this.readModel = readModel;
         subscription = journal.subscribe(this::markStale);
         readModel.now().entities().forEach(entity -> stale.add(entity.id()));
-        updater = Thread.ofPlatform().name("twin-graph").daemon().start(this::runUpdateLoop);
+        updater = DaemonThreads.named("twin-graph").start(this::runUpdateLoop);
     }
 
     private void markStale(List<TwinEvent> events) {

@@ -1,12 +1,12 @@
 package org.chancery.twin.register;
 
+import org.chancery.engine.DaemonThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -35,8 +35,7 @@ public final class GrantImporter implements AutoCloseable {
 
     private static final int PAGE_SIZE = 200;
 
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("twin-registrar").daemon().factory());
+    private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("twin-registrar");
     private final Source source;
     private final TwinJournal journal;
     private final TwinReadModel readModel;

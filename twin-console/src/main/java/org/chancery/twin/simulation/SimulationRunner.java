@@ -1,5 +1,6 @@
 package org.chancery.twin.simulation;
 
+import org.chancery.engine.DaemonThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ public final class SimulationRunner implements AutoCloseable {
                 LOG.info("SUMO is not installed, so the city's traffic is a recording that commands cannot change."
                         + " To simulate it, install SUMO (Debian: apt install sumo) and restart");
             }
-            Thread.ofPlatform().name("city").daemon().start(runner::runRealTime);
+            DaemonThreads.named("city").start(runner::runRealTime);
         }
         return runner;
     }

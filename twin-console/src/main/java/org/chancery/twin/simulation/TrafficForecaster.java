@@ -1,5 +1,6 @@
 package org.chancery.twin.simulation;
 
+import org.chancery.engine.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -70,7 +71,7 @@ final class TrafficForecaster implements AutoCloseable {
                 .toList();
         try (ExecutorService executor = Executors.newFixedThreadPool(
                 Math.min(forks.size(), Runtime.getRuntime().availableProcessors()),
-                Thread.ofPlatform().name("city-forecast-", 1).daemon().factory())) {
+                DaemonThreads.numbered("city-forecast"))) {
             List<Outcome> outcomes = new ArrayList<>();
             for (Future<Outcome> fork : executor.invokeAll(forks)) {
                 outcomes.add(fork.get());

@@ -1,0 +1,28 @@
+package org.chancery.engine;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+
+/**
+ * Creates named background threads and executors. The threads are daemons, so they never keep the JVM alive. They are
+ * platform threads, because database drivers would pin the few carriers of virtual threads.
+ */
+public final class DaemonThreads {
+
+    private DaemonThreads() {}
+
+    public static Thread.Builder.OfPlatform named(String name) {
+        return Thread.ofPlatform().daemon().name(name);
+    }
+
+    /** Returns the factory for a pool, whose threads are called {@code name-1}, {@code name-2} and so on. */
+    public static ThreadFactory numbered(String name) {
+        return named(name).name(name + "-", 1).factory();
+    }
+
+    /** Creates a scheduler with one thread, which starts with the first task. */
+    public static ScheduledExecutorService scheduler(String name) {
+        return Executors.newSingleThreadScheduledExecutor(named(name).factory());
+    }
+}
