@@ -280,11 +280,11 @@ class HouseholdReadingErasureTest {
     }
 
     @Test
-    void onlyEncryptedOrLateReadingsNeedFormatTwo() {
+    void allReadingsUseOneFormat() {
         twin.append(reading(SCHOOL, 2, 2, ReadingQuality.LATE));
         twin.append(reading(SCHOOL, 3, 3, ReadingQuality.CLOCK_SHIFTED));
         assertThat(twin.ledger().leaves())
                 .map(leaf -> bytes(leaf.publicPart()).replaceFirst(".*\"twin\":", ""))
-                .containsExactly("1}", "2}", "2}", "1}");
+                .containsExactly("1}", "1}", "1}", "1}");
     }
 }

@@ -185,7 +185,7 @@ class TwinJournalTest {
     @Test
     void entryOfALaterVersionStopsTheNodeRatherThanBeLeftOut() {
         twin.ledger()
-                .put(new LedgerEntry(UUID.randomUUID(), "{\"twin\":3}".getBytes(StandardCharsets.UTF_8), new byte[0]));
+                .put(new LedgerEntry(UUID.randomUUID(), "{\"twin\":2}".getBytes(StandardCharsets.UTF_8), new byte[0]));
         TwinAwait.until("it stops", () -> !twin.journal().isWritable());
         assertThatThrownBy(() -> twin.append(reading(1))).isInstanceOf(EngineException.NoQuorum.class);
     }

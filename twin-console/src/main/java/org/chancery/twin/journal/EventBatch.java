@@ -18,7 +18,6 @@ import org.chancery.ledger.ReceiptReading;
 import org.chancery.ledger.Salt;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.proof.BatchMerkleTree;
-import org.chancery.twin.ReadingQuality;
 import org.chancery.twin.SensorReading;
 import org.chancery.twin.TwinEvent;
 
@@ -37,11 +36,8 @@ public record EventBatch(Instant at, Salt seed, List<EncodedEvent> encoded) {
      */
     static final int MAX_BYTES = 4 << 20;
 
-    /**
-     * The latest format version. Each entry uses the oldest version that can hold it, so older nodes keep working as
-     * long as possible.
-     */
-    private static final int VERSION = 2;
+    /** The format version. A new kind of event needs a new one, or an older node would skip the entry as invalid. */
+    private static final int VERSION = 1;
 
     private static final Pattern PUBLIC_PART_PATTERN = Pattern.compile("\\{.*\"twin\":([0-9]{1,9})}");
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -121,22 +117,10 @@ public record EventBatch(Instant at, Salt seed, List<EncodedEvent> encoded) {
     }
 
     private byte[] publicPart() {
-        int version = encoded.stream()
-                .mapToInt(item -> minVersion(item.event()))
-                .max()
-                .orElse(1);
         TreeHead head = tree().head();
         return ("{\"at\":\"" + at + "\",\"events\":" + head.size() + ",\"root\":\""
-                        + head.root().base64() + "\",\"twin\":" + version + "}")
+                        + head.root().base64() + "\",\"twin\":" + VERSION + "}")
                 .getBytes(StandardCharsets.UTF_8);
-    }
-
-    /** Returns the first version that supports the event. Without it, an older node would skip the entry as invalid. */
-    private static int minVersion(TwinEvent event) {
-        return event instanceof SensorReading it
-                        && (it.value() instanceof EncryptedReadingValue || it.quality() == ReadingQuality.LATE)
-                ? 2
-                : 1;
     }
 
     private BatchMerkleTree tree() {
