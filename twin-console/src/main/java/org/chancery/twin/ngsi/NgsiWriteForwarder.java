@@ -1,9 +1,10 @@
 package org.chancery.twin.ngsi;
 
+import org.chancery.engine.SideLedgerAdminService;
+import org.chancery.engine.LeaderProbe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -11,29 +12,20 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.chancery.ledger.ClusterMessaging;
-import org.chancery.ledger.LedgerException;
 import org.chancery.twin.NgsiService.Request;
 import org.chancery.twin.NgsiService.Response;
 import org.chancery.twin.TwinJournal;
 import org.chancery.twin.ngsi.NgsiException.Kind;
 
-/**
- * Forwards a write over the cluster connections to the leader, which repeats all checks. A write sent to a dead leader
- * has an unknown outcome, so the leader is probed first. The probe can safely be retried until an election finishes.
- */
+/** Forwards a write over the cluster connections to the probed leader, which repeats all checks. */
 final class NgsiWriteForwarder {
 
     static final String LEADER_PROBE = "ngsi-leads";
     static final String WRITE = "ngsi-write";
-
-    private static final byte[] YES = {1};
     private static final byte[] NO = {};
     private static final int MAX_CONCURRENT_WRITES = 32;
-    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration RETRY_DELAY = Duration.ofMillis(50);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(60);
 
@@ -41,6 +33,7 @@ final class NgsiWriteForwarder {
     private static final Set<String> FORWARDED_HEADERS = Set.of("content-type", "link");
 
     private final ClusterMessaging members;
+    private final LeaderProbe probe;
     private final TwinJournal journal;
     private final Function<NgsiRequestEnvelope, Optional<Response>> localHandler;
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT_WRITES);
@@ -56,7 +49,7 @@ final class NgsiWriteForwarder {
         this.members = members;
         this.journal = journal;
         this.localHandler = localHandler;
-        members.registerHandler(LEADER_PROBE, payload -> journal.isWritable() ? YES : NO);
+        this.probe = new LeaderProbe(members, LEADER_PROBE, ledger -> journal.isWritable());
         members.registerHandler(
                 WRITE,
                 envelope -> localHandler
@@ -73,32 +66,20 @@ final class NgsiWriteForwarder {
                     .toResponse());
         }
         try {
-            long deadline = System.nanoTime() + ELECTION_TIMEOUT.toNanos();
-            while (System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted()) {
-                Optional<Response> reply = journal.isWritable()
-                        ? localHandler.apply(envelope)
-                        : members.leader()
-                                .filter(this::isLeader)
-                                .flatMap(leader -> sendAndAwaitVisible(leader, envelope));
-                if (reply.isPresent()) {
-                    return reply;
-                }
-                LockSupport.parkNanos(RETRY_DELAY.toNanos());
-            }
-            return Optional.empty();
+            return LeaderProbe.retryDuringElection(() -> true, () -> attempt(envelope));
         } finally {
             permits.release();
         }
     }
 
-    private boolean isLeader(String member) {
-        try {
-            return !member.equals(members.self())
-                    && Arrays.equals(YES, members.request(member, LEADER_PROBE, NO, RESPONSE_TIMEOUT));
-        } catch (LedgerException e) {
-            return false;
-        }
+    private Optional<Response> attempt(NgsiRequestEnvelope envelope) {
+        return journal.isWritable()
+                ? localHandler.apply(envelope)
+                : members.leader()
+                        .filter(leader -> probe.isRemoteLeader(leader, SideLedgerAdminService.READINGS))
+                        .flatMap(leader -> sendAndAwaitVisible(leader, envelope));
     }
+
 
     /** Sends the write and waits briefly until it is visible on this node, so the caller can read its own write. */
     private Optional<Response> sendAndAwaitVisible(String leader, NgsiRequestEnvelope envelope) {
