@@ -23,6 +23,16 @@ public abstract sealed class EngineException extends RuntimeException {
         this.details = Map.copyOf(details);
     }
 
+    /**
+     * Returns the error itself if it is an engine error, and otherwise wraps it in {@link Failed}.
+     *
+     * @param what the failed operation, for the log
+     */
+    public static EngineException of(String what, Throwable error) {
+        return error instanceof EngineException known ? known : new Failed(what, error);
+    }
+
+
     public String code() {
         return code;
     }

@@ -1,7 +1,7 @@
 package org.chancery.console.audit;
 
+import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.NativeButton;
@@ -28,15 +28,11 @@ import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Rebuilds a shard's state from its ledger and lists every cell of the live database that differs. */
 @Route("audit")
 @RolesAllowed({"AUDITOR", "ADMINISTRATOR"})
 public class AuditView extends AbstractConsoleView implements BeforeEnterObserver {
-
-    private static final Logger LOG = LoggerFactory.getLogger(AuditView.class);
 
     private final transient AuditRunner audit;
     private final transient ErrorMessages errors;
@@ -112,15 +108,11 @@ public class AuditView extends AbstractConsoleView implements BeforeEnterObserve
                 yield () -> finish(banner);
             }
         };
-        try {
-            ui.access(() -> {
-                if (audited == engine) { // discard the result if the user has switched shards
-                    update.execute();
-                }
-            });
-        } catch (UIDetachedException detached) {
-            LOG.debug("The audit finished after its view was closed", detached);
-        }
+        BackgroundTask.access(ui, () -> {
+            if (audited == engine) { // discard the result if the user has switched shards
+                update.execute();
+            }
+        });
     }
 
     private void finish(MessageBanner banner) {

@@ -1,8 +1,8 @@
 package org.chancery.console.backtest;
 
+import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeDetails;
@@ -140,15 +140,12 @@ public class BacktestView extends AbstractDraftView {
             }
         });
         context.live().schedule(POLL_INTERVAL, () -> {
-            try {
-                ui.access(() -> {
-                    if (UiChangeBroadcaster.isOpen(ui) && progress.isAttached()) {
-                        poll.run();
-                    }
-                });
-            } catch (UIDetachedException detached) {
-                return; // the run continues without this page
-            }
+            // If the page has been closed, the run continues without it.
+            BackgroundTask.access(ui, () -> {
+                if (UiChangeBroadcaster.isOpen(ui) && progress.isAttached()) {
+                    poll.run();
+                }
+            });
         });
     }
 

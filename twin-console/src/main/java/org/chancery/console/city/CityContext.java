@@ -48,7 +48,7 @@ record CityContext(
                     String.join(" ", errors.problems(invalid, formatter.locale())));
         }
         return errors.banner(
-                error instanceof EngineException engineError ? engineError : new EngineException.Failed("city", error),
+                EngineException.of("city", error),
                 formatter.locale());
     }
 }

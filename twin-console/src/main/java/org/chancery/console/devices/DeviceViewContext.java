@@ -1,8 +1,8 @@
 package org.chancery.console.devices;
 
+import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
@@ -96,29 +96,12 @@ record DeviceViewContext(
         UI ui = UI.getCurrent();
         controls.setEnabled(false);
         showAndFocus(feedback, new MessageBanner(MessageBanner.Kind.NOTE, t("devices.recording"), ""));
-        Thread.startVirtualThread(() -> {
-            Runnable outcome = attempt(feedback, change, onSuccess);
-            try {
-                ui.access(() -> {
-                    controls.setEnabled(true);
-                    outcome.run();
-                });
-            } catch (UIDetachedException detached) {
-                return; // keys that were never displayed must be reissued
-            }
+        Consumer<EngineException> onError = error -> showAndFocus(feedback, errorBanner(error));
+        // If the page is closed meanwhile, keys that were never displayed must be reissued.
+        new BackgroundTask<>("devices", change, onSuccess, onError).start(ui, outcome -> {
+            controls.setEnabled(true);
+            outcome.run();
         });
-    }
-
-    private <T> Runnable attempt(Div feedback, Supplier<T> change, Consumer<T> onSuccess) {
-        try {
-            T result = change.get();
-            return () -> onSuccess.accept(result);
-        } catch (RuntimeException e) {
-            EngineException error = e instanceof EngineException engineError
-                    ? engineError
-                    : new EngineException.Failed("a change of devices", e);
-            return () -> showAndFocus(feedback, errorBanner(error));
-        }
     }
 
     /** Moves the focus to the content, because the pressed button may have been removed. */

@@ -1,7 +1,8 @@
 package org.chancery.console.editor;
 
+import java.util.function.Supplier;
+import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
@@ -71,46 +72,33 @@ class EditorFindingList extends EditorAnnotationList {
 
     private void startCheck(UI ui, Actor actor, ModelFiles files) {
         busy = true;
-        Thread.ofVirtual().name("checks").start(() -> {
-            Runnable render = runChecks(actor, files);
-            try {
-                ui.access(() -> {
-                    busy = false;
-                    if (files.equals(currentDraft.files())) {
-                        render.run();
-                        finish();
-                    } else if (isAttached()) {
-                        startCheck(ui, actor, currentDraft.files());
-                    }
-                });
-            } catch (UIDetachedException detached) {
-                return; // the page was closed
+        Supplier<Result> check = () -> context.workbench().checks().check(actor, files);
+        Consumer<Result> onResult = result -> {
+            last = new CachedResult(files, result);
+            show(result);
+        };
+        new BackgroundTask<>("checks", check, onResult, this::showError).start(ui, render -> {
+            busy = false;
+            if (files.equals(currentDraft.files())) {
+                render.run();
+                finish();
+            } else if (isAttached()) {
+                startCheck(ui, actor, currentDraft.files());
             }
         });
     }
 
+    private void showError(EngineException error) {
+        markers = List.of();
+        getElement().removeAttribute("data-found");
+        setSummaryText(getTranslation("edit.findings.failed"));
+        setContent(new Div(context.errors().banner(error, getLocale())));
+    }
+
+
     private void finish() {
         getElement().removeAttribute("aria-busy");
         onUpdate.run();
-    }
-
-    private Runnable runChecks(Actor actor, ModelFiles files) {
-        try {
-            Result result = context.workbench().checks().check(actor, files);
-            return () -> {
-                last = new CachedResult(files, result);
-                show(result);
-            };
-        } catch (RuntimeException e) {
-            EngineException error =
-                    e instanceof EngineException engineError ? engineError : new EngineException.Failed("checks", e);
-            return () -> {
-                markers = List.of();
-                getElement().removeAttribute("data-found");
-                setSummaryText(getTranslation("edit.findings.failed"));
-                setContent(new Div(context.errors().banner(error, getLocale())));
-            };
-        }
     }
 
     private void show(Result result) {

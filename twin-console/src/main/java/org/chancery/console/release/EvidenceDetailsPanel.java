@@ -1,8 +1,8 @@
 package org.chancery.console.release;
 
-import org.chancery.engine.DaemonThreads;
+import java.util.function.Consumer;
+import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
@@ -42,29 +42,17 @@ class EvidenceDetailsPanel extends Div {
         results.removeAll();
         results.add(new Paragraph(getTranslation("enact.second-look.waiting")));
         ModelFiles files = draft.files();
-        DaemonThreads.named("second-look").start(() -> {
-            Runnable render = runChecks(files);
-            try {
-                ui.access(() -> {
-                    loadButton.setEnabled(true);
-                    results.removeAll();
-                    render.run();
-                });
-            } catch (UIDetachedException detached) {
-                return; // the page was closed
-            }
+        Consumer<EngineException> onError = error -> results.add(context.errors().banner(error, getLocale()));
+        new BackgroundTask<>("checks", () -> runChecks(files), Runnable::run, onError).start(ui, render -> {
+            loadButton.setEnabled(true);
+            results.removeAll();
+            render.run();
         });
     }
 
     private Runnable runChecks(ModelFiles files) {
-        try {
-            Result result = context.workbench().checks().check(draft.actor(), files);
-            Report report = context.workbench().scenarios().run(draft.actor(), files);
-            return () -> results.add(new ScenarioSummaryPanel(report), new CheckResultList(context, draft, result));
-        } catch (RuntimeException e) {
-            EngineException error =
-                    e instanceof EngineException engineError ? engineError : new EngineException.Failed("checks", e);
-            return () -> results.add(context.errors().banner(error, getLocale()));
-        }
+        Result result = context.workbench().checks().check(draft.actor(), files);
+        Report report = context.workbench().scenarios().run(draft.actor(), files);
+        return () -> results.add(new ScenarioSummaryPanel(report), new CheckResultList(context, draft, result));
     }
 }

@@ -1,8 +1,7 @@
 package org.chancery.console.release;
 
-import org.chancery.engine.DaemonThreads;
+import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
@@ -138,36 +137,25 @@ class ReleaseProposalForm extends Div {
         evidenceArea.removeAll();
         evidenceArea.add(waiting);
         evidenceArea.getElement().appendChild(bar);
-        DaemonThreads.named("evidence").start(() -> {
-            Runnable render = collectEvidence();
-            try {
-                ui.access(() -> {
-                    evidenceArea.removeAll();
-                    render.run();
-                });
-            } catch (UIDetachedException detached) {
-                return; // the page was closed
-            }
+        new BackgroundTask<>("evidence", this::collectEvidence, Runnable::run, this::showError).start(ui, render -> {
+            evidenceArea.removeAll();
+            render.run();
         });
     }
 
     private Runnable collectEvidence() {
-        try {
-            Evidence collected = context.workbench()
-                    .collectEvidence(draft.actor(), draft.draft().latestRevision());
-            List<Blocker> obstacles = context.workbench().releases().proposalBlockers(draft.actor(), collected);
-            return () -> show(collected, obstacles);
-        } catch (RuntimeException e) {
-            EngineException error =
-                    e instanceof EngineException engineError ? engineError : new EngineException.Failed("evidence", e);
-            return () -> {
-                NativeButton retry =
-                        new NativeButton(getTranslation("enact.again"), click -> startCollecting(UI.getCurrent()));
-                retry.addClassName("action");
-                evidenceArea.add(context.errors().banner(error, getLocale()), retry);
-            };
-        }
+        Evidence collected = context.workbench()
+                .collectEvidence(draft.actor(), draft.draft().latestRevision());
+        List<Blocker> obstacles = context.workbench().releases().proposalBlockers(draft.actor(), collected);
+        return () -> show(collected, obstacles);
     }
+
+    private void showError(EngineException error) {
+        NativeButton retry = new NativeButton(getTranslation("enact.again"), click -> startCollecting(UI.getCurrent()));
+        retry.addClassName("action");
+        evidenceArea.add(context.errors().banner(error, getLocale()), retry);
+    }
+
 
     private void show(Evidence collected, List<Blocker> obstacles) {
         evidence = collected;

@@ -1,5 +1,6 @@
 package org.chancery.console.reports;
 
+import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlComponent;
 import com.vaadin.flow.component.UI;
@@ -12,7 +13,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.engine.EngineException;
 
 /**
  * Loads and shows statistics. A year of data takes seconds, so queries run in the background with a progress indicator,
@@ -32,7 +32,7 @@ class AsyncReportPanel extends Div {
     private final transient ErrorMessages errors;
     private final Paragraph status = new Paragraph();
     private final Div result = new Div();
-    private transient Supplier<Runnable> pending;
+    private transient BackgroundTask<?> pending;
     private volatile long latestRequest;
     private boolean busy;
 
@@ -61,17 +61,11 @@ class AsyncReportPanel extends Div {
         status.add(progress, new Span(getTranslation("figures.counting")));
         result.removeAll();
         long request = ++latestRequest;
-        pending = () -> {
-            try {
-                T data = query.apply(progressListener(ui, progress, request));
-                return () -> showResult(doneMessage, view.apply(data));
-            } catch (RuntimeException e) {
-                EngineException error = e instanceof EngineException engineError
-                        ? engineError
-                        : new EngineException.Failed("figures", e);
-                return () -> showResult("", errors.banner(error, getLocale()));
-            }
-        };
+        pending = new BackgroundTask<T>(
+                "figures",
+                () -> query.apply(progressListener(ui, progress, request)),
+                data -> showResult(doneMessage, view.apply(data)),
+                error -> showResult("", errors.banner(error, getLocale())));
         if (!busy) {
             start(ui);
         }
@@ -94,21 +88,14 @@ class AsyncReportPanel extends Div {
     }
 
     private void start(UI ui) {
-        Supplier<Runnable> task = pending;
+        BackgroundTask<?> task = pending;
         busy = true;
-        Thread.ofVirtual().name("figures").start(() -> {
-            Runnable render = task.get();
-            try {
-                ui.access(() -> {
-                    busy = false;
-                    if (pending == task) {
-                        render.run();
-                    } else if (isAttached()) {
-                        start(ui);
-                    }
-                });
-            } catch (UIDetachedException closed) {
-                return; // the page was closed
+        task.start(ui, render -> {
+            busy = false;
+            if (pending == task) {
+                render.run();
+            } else if (isAttached()) {
+                start(ui);
             }
         });
     }

@@ -1,5 +1,7 @@
 package org.chancery.console.scenarios;
 
+import org.chancery.console.shell.BackgroundTask;
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlComponent;
 import com.vaadin.flow.component.html.Anchor;
@@ -137,11 +139,11 @@ final class ScenarioRecorderPanel extends Section {
         progress.getElement().setAttribute("aria-hidden", "true");
         showMessage(ScenarioButton.row(progress, new Span(getTranslation("scenarios.record.playing"))));
         workspace.setEnabled(false);
-        ScenarioTaskRunner.run(work, this::onResult, error -> {
+        new BackgroundTask<>("scenarios", work, this::onResult, error -> {
             workspace.setEnabled(true);
             feedback.removeAll();
             onError.accept(error);
-        });
+        }).start(UI.getCurrent());
     }
 
     private void showMessage(Component content) {

@@ -1,5 +1,6 @@
 package org.chancery.console.scenarios;
 
+import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlComponent;
 import com.vaadin.flow.component.UI;
@@ -88,13 +89,10 @@ public class ScenariosView extends AbstractDraftView {
 
     /** Warms up while the user reads the page. Errors are reported when a scenario is run. */
     private void prepare(Actor actor, ModelFiles files) {
-        ScenarioTaskRunner.run(
-                () -> {
+        new BackgroundTask<>("scenarios", () -> {
                     context.workbench().scenarios().prepare(actor, files);
                     return files;
-                },
-                ready -> {},
-                error -> {});
+                }, ready -> {}, error -> {}).start(UI.getCurrent());
     }
 
     private Set<String> scenarioFiles() {
@@ -229,10 +227,9 @@ public class ScenariosView extends AbstractDraftView {
         results.remove(selected);
         showStates();
         AtomicInteger completed = new AtomicInteger();
-        ScenarioTaskRunner.run(
-                () -> context.workbench().scenarios().run(actor, files, selected, (result, left) -> {
+        new BackgroundTask<>("scenarios", () -> context.workbench().scenarios().run(actor, files, selected, (result, left) -> {
                     int done = completed.incrementAndGet();
-                    return ScenarioTaskRunner.access(ui, () -> {
+                    return BackgroundTask.access(ui, () -> {
                                 bar.getElement()
                                         .setAttribute("max", "" + (done + left))
                                         .setAttribute("value", "" + done);
@@ -241,16 +238,14 @@ public class ScenariosView extends AbstractDraftView {
                                 showStates();
                             })
                             && keepRunning.get();
-                }),
-                report -> {
+                }), report -> {
                     setRunning(false);
                     results.add(files, report);
                     showResults();
-                },
-                error -> {
+                }, error -> {
                     setRunning(false);
                     showMessage(context.errors().banner(error, getLocale()));
-                });
+                }).start(UI.getCurrent());
     }
 
     private void setRunning(boolean running) {

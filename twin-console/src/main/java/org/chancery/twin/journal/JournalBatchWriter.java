@@ -139,9 +139,7 @@ public final class JournalBatchWriter implements AutoCloseable {
                         .toList());
                 chunks.forEach(chunk -> chunk.result().complete(committed));
             } catch (RuntimeException | Error e) {
-                EngineException failure = e instanceof EngineException engineError
-                        ? engineError
-                        : new EngineException.Failed("writing the journal", e);
+                EngineException failure = EngineException.of("writing the journal", e);
                 chunks.forEach(chunk -> chunk.result().completeExceptionally(failure));
             }
             long now = System.nanoTime();

@@ -1,0 +1,49 @@
+package org.chancery.console.shell;
+
+import com.vaadin.flow.component.UIDetachedException;
+import java.util.function.Supplier;
+import org.chancery.engine.DaemonThreads;
+import com.vaadin.flow.component.UI;
+import org.chancery.engine.EngineException;
+import java.util.function.Consumer;
+/**
+ * Runs slow work in the background and delivers the result to the UI, unless the page has been closed.
+ *
+ * @param name names the thread, and the operation in the log
+ * @param work runs on a thread with no UI or security context
+ * @param onSuccess called with the UI locked, as is {@code onError}
+ */
+public record BackgroundTask<T>(
+        String name, Supplier<T> work, Consumer<T> onSuccess, Consumer<EngineException> onError) {
+
+    public void start(UI ui) {
+        start(ui, Runnable::run);
+    }
+
+    /** @param delivery called with the UI locked; runs the callback that it receives, unless the result is stale */
+    public void start(UI ui, Consumer<Runnable> delivery) {
+        DaemonThreads.named(name).start(() -> {
+            Runnable callback = execute();
+            access(ui, () -> delivery.accept(callback));
+        });
+    }
+
+    private Runnable execute() {
+        try {
+            T result = work.get();
+            return () -> onSuccess.accept(result);
+        } catch (RuntimeException e) {
+            return () -> onError.accept(EngineException.of(name, e));
+        }
+    }
+
+    /** Updates a UI from another thread. Returns false if the page has been closed. */
+    public static boolean access(UI ui, Runnable update) {
+        try {
+            ui.access(update::run);
+            return true;
+        } catch (UIDetachedException closed) {
+            return false;
+        }
+    }
+}
