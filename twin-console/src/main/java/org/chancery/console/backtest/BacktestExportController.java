@@ -1,5 +1,6 @@
 package org.chancery.console.backtest;
 
+import org.chancery.console.shell.DownloadResponses;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
@@ -10,8 +11,6 @@ import org.chancery.engine.BacktestService.CaseResult;
 import org.chancery.engine.BacktestService.Difference;
 import org.chancery.engine.BacktestService.Uncertainty;
 import org.chancery.engine.Engine;
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -65,14 +64,6 @@ class BacktestExportController {
                         uncertainty.fact());
             }
         }
-        return ResponseEntity.ok()
-                .contentType(MediaType.parseMediaType("text/csv;charset=UTF-8;header=present"))
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        ContentDisposition.attachment()
-                                .filename("backtest.csv")
-                                .build()
-                                .toString())
-                .body(csv.toBytes());
+        return DownloadResponses.of("backtest.csv", MediaType.parseMediaType("text/csv;charset=UTF-8;header=present"), csv.toBytes());
     }
 }

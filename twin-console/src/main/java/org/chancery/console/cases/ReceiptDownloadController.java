@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.DownloadResponses;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.chancery.console.account.CurrentUser;
@@ -9,8 +10,6 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.proof.CaseProofPage;
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -70,11 +69,6 @@ class ReceiptDownloadController {
 
     private static ResponseEntity<byte[]> attachment(String number, String suffix, MediaType type, String text) {
         String name = number.replaceAll("[^A-Za-z0-9._-]", "-") + suffix;
-        return ResponseEntity.ok()
-                .contentType(type)
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        ContentDisposition.attachment().filename(name).build().toString())
-                .body(text.getBytes(StandardCharsets.UTF_8));
+        return DownloadResponses.of(name, type, text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,7 +1,7 @@
 package org.chancery.console.city;
 
+import org.chancery.console.shell.DownloadResponses;
 import com.vaadin.flow.component.Component;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.console.account.CurrentUser;
@@ -13,9 +13,6 @@ import org.chancery.engine.EngineException;
 import org.chancery.twin.CaseArtifact;
 import org.chancery.twin.DigitalTwin;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -53,12 +50,7 @@ public class CaseEvidenceController {
     ResponseEntity<byte[]> file(@PathVariable String number, @PathVariable String hash) {
         CaseArtifact exhibit = find(number, hash).orElseThrow(() -> new EngineException.NotFound("evidence", number));
         String name = hash + (exhibit.kind() == CaseArtifact.Kind.EVIDENCE ? ".json" : ".txt");
-        return ResponseEntity.ok()
-                .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        ContentDisposition.attachment().filename(name).build().toString())
-                .body(exhibit.text().orElseThrow().getBytes(StandardCharsets.UTF_8));
+        return DownloadResponses.text(name, exhibit.text().orElseThrow());
     }
 
     private Optional<CaseArtifact> find(String number, String hash) {

@@ -1,6 +1,6 @@
 package org.chancery.console.city;
 
-import java.nio.charset.StandardCharsets;
+import org.chancery.console.shell.DownloadResponses;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,9 +11,6 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.EngineException;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.TwinReadModel;
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -78,15 +75,7 @@ class CityFeedController {
         TwinReadModel.Proof proof = MapLayerController.parseTime(at)
                 .flatMap(moment -> readModel.proof(device, attribute, moment))
                 .orElseThrow(() -> new EngineException.NotFound("proof", device));
-        return ResponseEntity.ok()
-                .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        ContentDisposition.attachment()
-                                .filename(proof.fileName())
-                                .build()
-                                .toString())
-                .body(proof.text().getBytes(StandardCharsets.UTF_8));
+        return DownloadResponses.text(proof.fileName(), proof.text());
     }
 
     /** Returns the properties that do not change with readings. */

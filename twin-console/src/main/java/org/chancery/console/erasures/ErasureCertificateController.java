@@ -1,6 +1,6 @@
 package org.chancery.console.erasures;
 
-import java.nio.charset.StandardCharsets;
+import org.chancery.console.shell.DownloadResponses;
 import java.util.function.BiFunction;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.Actor;
@@ -8,9 +8,6 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.HouseholdService;
 import org.chancery.ledger.Receipt;
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -38,17 +35,9 @@ class ErasureCertificateController {
 
     private static ResponseEntity<byte[]> download(String id, BiFunction<Actor, String, Receipt> certificate) {
         try {
-            byte[] file = certificate.apply(CurrentUser.actor(), id).text().getBytes(StandardCharsets.UTF_8);
+            String text = certificate.apply(CurrentUser.actor(), id).text();
             String name = "erasure-" + id.replaceAll("[^A-Za-z0-9_-]", "") + ".receipt";
-            return ResponseEntity.ok()
-                    .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
-                    .header(
-                            HttpHeaders.CONTENT_DISPOSITION,
-                            ContentDisposition.attachment()
-                                    .filename(name)
-                                    .build()
-                                    .toString())
-                    .body(file);
+            return DownloadResponses.text(name, text);
         } catch (EngineException.NotPermitted hidden) { // do not reveal that it exists
             throw new EngineException.NotFound("certificate", id);
         }

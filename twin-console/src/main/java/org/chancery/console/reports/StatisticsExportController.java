@@ -1,5 +1,6 @@
 package org.chancery.console.reports;
 
+import org.chancery.console.shell.DownloadResponses;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,8 +21,6 @@ import org.chancery.engine.StatisticsService;
 import org.chancery.engine.StatisticsService.ClosedCases;
 import org.chancery.engine.StatisticsService.Period;
 import org.chancery.engine.StatisticsService.Step;
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -148,11 +147,6 @@ class StatisticsExportController {
 
     private ResponseEntity<byte[]> attachment(String name, CsvBuilder csv) {
         String dated = name + "-" + time.toLocalDate(clock.instant()) + ".csv";
-        return ResponseEntity.ok()
-                .contentType(CSV)
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        ContentDisposition.attachment().filename(dated).build().toString())
-                .body(csv.toBytes());
+        return DownloadResponses.of(dated, CSV, csv.toBytes());
     }
 }
