@@ -89,7 +89,7 @@ public class AuditView extends AbstractConsoleView implements BeforeEnterObserve
         result.removeAll();
         if (runningSince.isPresent()) {
             String text = t("audit.taken.text", time.dateTime(runningSince.get(), locale));
-            result.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("audit.taken"), text));
+            result.add(MessageBanner.problem(t("audit.taken"), text));
             return;
         }
         run.setEnabled(false);
@@ -125,9 +125,8 @@ public class AuditView extends AbstractConsoleView implements BeforeEnterObserve
         int count = report.differences().size();
         finish(
                 report.isConsistent()
-                        ? new MessageBanner(MessageBanner.Kind.DONE, t("audit.agrees"), t("audit.agrees.text"))
-                        : new MessageBanner(
-                                MessageBanner.Kind.PROBLEM, t("audit.differs", count), t("audit.differs.text")));
+                        ? MessageBanner.done(t("audit.agrees"), t("audit.agrees.text"))
+                        : MessageBanner.problem(t("audit.differs", count), t("audit.differs.text")));
         KeyValueList facts = new KeyValueList()
                 .addItem(t("audit.head"), String.valueOf(report.head()))
                 .addItem(t("audit.tables"), String.valueOf(report.tables()))

@@ -87,11 +87,7 @@ class IntegrityPanel extends Section {
         } else if (restorable) {
             actions.add(new Paragraph(t("audit.restore.others")));
         }
-        return new MessageBanner(
-                MessageBanner.Kind.PROBLEM,
-                t("audit.wrong", String.valueOf(count)),
-                t("audit.wrong.text"),
-                new AuditDifferenceTable(
+        return MessageBanner.problem(t("audit.wrong", String.valueOf(count)), t("audit.wrong.text"), new AuditDifferenceTable(
                         t("audit.differences"),
                         List.of(
                                 t("audit.table"),
@@ -99,8 +95,7 @@ class IntegrityPanel extends Section {
                                 t("audit.column"),
                                 t("audit.ledger"),
                                 t("audit.live")),
-                        differences),
-                actions);
+                        differences), actions);
     }
 
     private Div restoreForm() {
@@ -116,13 +111,9 @@ class IntegrityPanel extends Section {
         try {
             int restored = integrity.restore(CurrentUser.actor(), reason);
             reason = "";
-            feedback.add(new MessageBanner(
-                    MessageBanner.Kind.DONE, t("audit.restored", String.valueOf(restored)), t("audit.restored.text")));
-        } catch (EngineException.InvalidInput invalid) {
-            String problems = String.join(" ", errors.problems(invalid, getLocale()));
-            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("finding.unacceptable"), problems));
+            feedback.add(MessageBanner.done(t("audit.restored", String.valueOf(restored)), t("audit.restored.text")));
         } catch (EngineException error) {
-            feedback.add(errors.banner(error, getLocale()));
+            feedback.add(errors.banner(error, t("finding.unacceptable"), getLocale()));
         }
         refresh();
     }

@@ -42,10 +42,7 @@ class BacktestResultPanel extends Div {
         when.addClassName("muted");
         add(summary, when);
         if (!result.skippedShards().isEmpty()) {
-            add(new MessageBanner(
-                    MessageBanner.Kind.PROBLEM,
-                    getTranslation("backtest.shards"),
-                    getTranslation("backtest.shards.text", String.join(", ", result.skippedShards()))));
+            add(MessageBanner.problem(getTranslation("backtest.shards"), getTranslation("backtest.shards.text", String.join(", ", result.skippedShards()))));
         }
         Div counts = new Div();
         counts.addClassName("backtest-counts");

@@ -117,6 +117,6 @@ public class AdminActionForm extends Section {
     }
 
     private void showError(String text) {
-        problem.add(new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("act.not-done"), text));
+        problem.add(MessageBanner.problem(getTranslation("act.not-done"), text));
     }
 }

@@ -36,7 +36,7 @@ public record BatchLauncher(ProcessAdminContext context, Div container) {
             DryRun dryRun = context.adminService().dryRun(CurrentUser.actor(), request);
             if (dryRun.items().isEmpty()) {
                 container.add(
-                        new MessageBanner(MessageBanner.Kind.NOTE, t("dry-run.nothing"), t("dry-run.nothing.text")));
+                        MessageBanner.note(t("dry-run.nothing"), t("dry-run.nothing.text")));
             } else {
                 AdminActionForm form = form(dryRun, service, locale).forDefinition(definitionId);
                 reason.ifPresent(form::withReason);
@@ -45,10 +45,7 @@ public record BatchLauncher(ProcessAdminContext context, Div container) {
         } catch (EngineException error) {
             container.add(
                     error.details().get("element") instanceof String element
-                            ? new MessageBanner(
-                                    MessageBanner.Kind.PROBLEM,
-                                    t("act.not-done"),
-                                    context.errorMessage(error.code(), definitionId, element, locale))
+                            ? MessageBanner.problem(t("act.not-done"), context.errorMessage(error.code(), definitionId, element, locale))
                             : context.errors().banner(error, locale));
         }
     }

@@ -47,10 +47,7 @@ class CaseStatusPanel extends Div {
         }
         boolean administrator = CurrentUser.actor().roles().contains(Actor.Role.ADMINISTRATOR);
         view.incidents()
-                .forEach((element, reason) -> add(new MessageBanner(
-                        MessageBanner.Kind.PROBLEM,
-                        getTranslation("case.stuck", texts.elementName(view.definitionId(), element, "", locale)),
-                        administrator ? reason : getTranslation("case.stuck.text"))));
+                .forEach((element, reason) -> add(MessageBanner.problem(getTranslation("case.stuck", texts.elementName(view.definitionId(), element, "", locale)), administrator ? reason : getTranslation("case.stuck.text"))));
         add(view.tokens().isEmpty() ? new Paragraph(getTranslation("case.finished")) : activeSteps);
         Optional.ofNullable(texts.get(view.definitionId(), locale)
                         .get("status." + view.summary().status()))

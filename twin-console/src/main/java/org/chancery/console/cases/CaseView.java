@@ -227,11 +227,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         now.steps().stream()
                 .filter(step -> step.leaf() == now.at())
                 .findFirst()
-                .ifPresent(step -> historyBanner.add(new MessageBanner(
-                        MessageBanner.Kind.NOTE,
-                        t("case.past", String.valueOf(now.at()), time.dateTimeWithSeconds(step.at(), getLocale())),
-                        t("case.past.text"),
-                        back)));
+                .ifPresent(step -> historyBanner.add(MessageBanner.note(t("case.past", String.valueOf(now.at()), time.dateTimeWithSeconds(step.at(), getLocale())), t("case.past.text"), back)));
     }
 
     private void showCertification(CaseService.View view, CaseCertificationService.Certification now) {

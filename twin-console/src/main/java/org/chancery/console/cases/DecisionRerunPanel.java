@@ -42,10 +42,7 @@ class DecisionRerunPanel extends Div {
                         .reevaluateDecisions(CurrentUser.actor(), number, leaf)
                         .get(decisionIndex));
             } catch (EngineException error) {
-                result.add(new MessageBanner(
-                        MessageBanner.Kind.PROBLEM,
-                        getTranslation("rerun.failed"),
-                        getTranslation("rerun.failed.text")));
+                result.add(MessageBanner.problem(getTranslation("rerun.failed"), getTranslation("rerun.failed.text")));
             }
         });
         rerunButton.addClassName("link");

@@ -4,9 +4,7 @@ import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
@@ -153,21 +151,12 @@ class DeviationItem extends Div {
             feedback.removeAll();
             try {
                 action.run();
-                feedback.add(new MessageBanner(MessageBanner.Kind.DONE, t("finding.done"), t("finding.done.text")));
-            } catch (EngineException.InvalidInput invalid) {
-                feedback.add(
-                        new MessageBanner(MessageBanner.Kind.PROBLEM, t("finding.unacceptable"), problems(invalid)));
+                feedback.add(MessageBanner.done(t("finding.done"), t("finding.done.text")));
             } catch (EngineException error) {
-                feedback.add(context.errors().banner(error, getLocale()));
+                feedback.add(context.errors().banner(error, t("finding.unacceptable"), getLocale()));
             }
         });
         return button;
-    }
-
-    private String problems(EngineException.InvalidInput invalid) {
-        return invalid.problems().stream()
-                .map(one -> context.errors().text(one.code(), one.details(), Map.of(), getLocale()))
-                .collect(Collectors.joining(" "));
     }
 
     private String formatPerson(CaseCertificationService.Person person) {

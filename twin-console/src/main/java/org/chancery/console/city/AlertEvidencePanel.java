@@ -42,10 +42,7 @@ class AlertEvidencePanel extends Div {
         } catch (AlertEvidence.HashMismatchException altered) {
             above.show(
                     heading,
-                    new MessageBanner(
-                            MessageBanner.Kind.PROBLEM,
-                            view.t("city.evidence.altered"),
-                            view.t("city.evidence.altered.next")));
+                    MessageBanner.problem(view.t("city.evidence.altered"), view.t("city.evidence.altered.next")));
             return;
         }
         above.show(heading, hint(view.t(cached.isPresent() ? "city.evidence.about" : "city.evidence.none")));

@@ -91,8 +91,7 @@ class CityActionBar extends Div {
         Optional<LabelledField> empty =
                 filled.fields().stream().filter(CityActionBar::isMissing).findFirst();
         if (empty.isPresent()) {
-            outcome.add(new MessageBanner(
-                    MessageBanner.Kind.PROBLEM, context.formatter().t("city.act.unfilled"), ""));
+            outcome.add(MessageBanner.problem(context.formatter().t("city.act.unfilled"), ""));
             empty.get().inputElement().executeJs("this.focus()");
             return;
         }
@@ -100,8 +99,7 @@ class CityActionBar extends Div {
         try {
             filled.onSubmit().run();
             closeForm();
-            banner = new MessageBanner(
-                    MessageBanner.Kind.DONE, context.formatter().t("city.act." + action.key() + ".done"), "");
+            banner = MessageBanner.done(context.formatter().t("city.act." + action.key() + ".done"), "");
         } catch (EngineException error) {
             banner = context.errorBanner(error); // the form retains its input
         }

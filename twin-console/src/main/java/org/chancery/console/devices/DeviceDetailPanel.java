@@ -143,7 +143,7 @@ class DeviceDetailPanel extends Div {
                 },
                 revoked -> {
                     DeviceViewContext.showAndFocus(
-                            feedback, new MessageBanner(MessageBanner.Kind.DONE, context.t("devices.revoke.done"), ""));
+                            feedback, MessageBanner.done(context.t("devices.revoke.done"), ""));
                     refresh();
                 });
     }

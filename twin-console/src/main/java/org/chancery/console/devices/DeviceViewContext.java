@@ -83,7 +83,7 @@ record DeviceViewContext(
     /** Uses a neutral title, since a mistyped id is not a permission problem. The text says if it is one. */
     MessageBanner errorBanner(EngineException error) {
         return error instanceof EngineException.NotPermitted
-                ? new MessageBanner(MessageBanner.Kind.PROBLEM, t("devices.refused"), errors.text(error, locale))
+                ? MessageBanner.problem(t("devices.refused"), errors.text(error, locale))
                 : errors.banner(error, locale);
     }
 
@@ -95,7 +95,7 @@ record DeviceViewContext(
     <T> void executeAsync(Div controls, Div feedback, Supplier<T> change, Consumer<T> onSuccess) {
         UI ui = UI.getCurrent();
         controls.setEnabled(false);
-        showAndFocus(feedback, new MessageBanner(MessageBanner.Kind.NOTE, t("devices.recording"), ""));
+        showAndFocus(feedback, MessageBanner.note(t("devices.recording"), ""));
         Consumer<EngineException> onError = error -> showAndFocus(feedback, errorBanner(error));
         // If the page is closed meanwhile, keys that were never displayed must be reissued.
         new BackgroundTask<>("devices", change, onSuccess, onError).start(ui, outcome -> {

@@ -60,7 +60,7 @@ public class DevicesView extends AbstractConsoleView implements BeforeEnterObser
         } else {
             add(
                     new H1(t("devices.title")),
-                    new MessageBanner(MessageBanner.Kind.NOTE, t("devices.no-city"), t("devices.no-city.text")));
+                    MessageBanner.note(t("devices.no-city"), t("devices.no-city.text")));
         }
     }
 

@@ -57,7 +57,7 @@ class IngestStatusPanel extends Section {
             state.setClassName(healthy ? "tag tag-granted" : "tag tag-supplement-asked");
             warningArea.removeAll();
             if (!healthy) {
-                warningArea.add(new MessageBanner(MessageBanner.Kind.NOTE, context.t(key), context.t(key + ".text")));
+                warningArea.add(MessageBanner.note(context.t(key), context.t(key + ".text")));
             }
         }
     }

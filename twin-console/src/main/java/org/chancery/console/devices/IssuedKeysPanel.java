@@ -32,11 +32,6 @@ class IssuedKeysPanel extends Div {
                         "href", "data:text/csv;base64," + Base64.getEncoder().encodeToString(csv))
                 .setAttribute("download", "device-keys.csv")
                 .setAttribute("router-ignore", true);
-        add(new MessageBanner(
-                MessageBanner.Kind.DONE,
-                context.t("devices.keys", keys.size()),
-                context.t("devices.keys.text"),
-                text,
-                file));
+        add(MessageBanner.done(context.t("devices.keys", keys.size()), context.t("devices.keys.text"), text, file));
     }
 }

@@ -137,7 +137,7 @@ class AutosavePanel extends Div {
             onDiscarded.run();
         }));
         removeAll();
-        add(new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation(title), reason, actions));
+        add(MessageBanner.problem(getTranslation(title), reason, actions));
     }
 
     private void showState() {

@@ -14,7 +14,6 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService.DataSubject;
 import org.chancery.engine.ErasureService.Hold;
 import org.chancery.engine.ErasureService.LegalBasis;
@@ -66,14 +65,10 @@ class DataSubjectsPanel extends Section {
     }
 
     private void openRequestForm(DataSubject person) {
-        request.removeAll();
-        try {
+        errors.reportIn(request, () -> {
             Actor actor = CurrentUser.actor();
             List<Hold> holds = engine.erasures().holds(actor, caseNumber, person.id());
-            MessageBanner banner = new MessageBanner(
-                    MessageBanner.Kind.NOTE,
-                    getTranslation("erasures.request.title"),
-                    getTranslation(person.applicant() ? "erasures.request.applicant" : "erasures.request.text"));
+            MessageBanner banner = MessageBanner.note(getTranslation("erasures.request.title"), getTranslation(person.applicant() ? "erasures.request.applicant" : "erasures.request.text"));
             banner.add(formatter.describePerson(person, getLocale()));
             banner.add(new AffectedDocumentsPanel(
                     engine.erasures().affectedDocuments(actor, caseNumber, person.id()), formatter));
@@ -89,8 +84,6 @@ class DataSubjectsPanel extends Section {
                     errors,
                     reason -> engine.erasures().request(actor, caseNumber, person.id(), reason, !holds.isEmpty())));
             request.add(form);
-        } catch (EngineException error) {
-            request.add(errors.banner(error, getLocale()));
-        }
+        });
     }
 }

@@ -10,7 +10,6 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.ErasureService.Progress;
 import org.chancery.engine.ErasureService.State;
@@ -86,16 +85,13 @@ class ErasureDecisionPanel extends Section {
             confirm.setEnabled(true);
         });
         Div bar = new ApprovalBar(ownRequest, getTranslation("erasures.second"), decline, confirm);
-        return ownRequest ? bar : new Div(new MessageBanner(MessageBanner.Kind.NOTE, getTranslation("erasures.final"), warning, bar));
+        return ownRequest ? bar : new Div(MessageBanner.note(getTranslation("erasures.final"), warning, bar));
     }
 
     private void execute(Runnable action) {
-        feedback.removeAll();
-        try {
+        errors.reportIn(feedback, () -> {
             action.run();
             ErasuresView.navigate("id", erasure.id());
-        } catch (EngineException error) {
-            feedback.add(errors.banner(error, getLocale()));
-        }
+        });
     }
 }

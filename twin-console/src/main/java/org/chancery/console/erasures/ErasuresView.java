@@ -30,7 +30,6 @@ import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.ErasureService.Progress;
 import org.chancery.engine.ErasureService.State;
@@ -110,17 +109,14 @@ public class ErasuresView extends AbstractConsoleView implements BeforeEnterObse
         selectedId = parameters.getSingleParameter("id").orElse("");
         number.setValue(parameters.getSingleParameter("case").orElse(""));
         device.setValue(parameters.getSingleParameter("device").orElse(""));
-        detail.removeAll();
-        try {
+        errors.reportIn(detail, () -> {
             if (!number.getValue().isBlank()) {
                 detail.add(new DataSubjectsPanel(engine, errors, formatter, number.getValue()));
             } else if (!device.getValue().isBlank() && twin.isPresent()) {
                 detail.add(new HouseholdErasurePanel(
                         CityServices.of(engine), twin.get(), time, errors, formatter, device.getValue()));
             }
-        } catch (EngineException error) {
-            detail.add(errors.banner(error, getLocale()));
-        }
+        });
         refresh();
     }
 

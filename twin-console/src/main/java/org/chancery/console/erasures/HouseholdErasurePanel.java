@@ -95,11 +95,7 @@ class HouseholdErasurePanel extends Section {
     private void openRequestForm(Tenancy tenancy) {
         request.removeAll();
         request.add(
-                new MessageBanner(
-                        MessageBanner.Kind.NOTE,
-                        getTranslation("households.request.title"),
-                        getTranslation("households.request.text"),
-                        new Paragraph(formatter.household(tenancy, getLocale()))),
+                MessageBanner.note(getTranslation("households.request.title"), getTranslation("households.request.text"), new Paragraph(formatter.household(tenancy, getLocale()))),
                 new ErasureRequestBar(
                         REASONS,
                         getTranslation("erasures.request.send"),

@@ -114,8 +114,7 @@ public class TenancyList extends Div {
         moveIn.setVisible(true);
         try {
             households.moveIn(actor, device, currentTenancy);
-            feedback.add(new MessageBanner(
-                    MessageBanner.Kind.DONE, getTranslation("households.move.done", currentTenancy + 1), ""));
+            feedback.add(MessageBanner.done(getTranslation("households.move.done", currentTenancy + 1), ""));
         } catch (EngineException error) {
             feedback.add(errors.banner(error, getLocale()));
         }

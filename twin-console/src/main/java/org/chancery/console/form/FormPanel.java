@@ -104,10 +104,7 @@ public class FormPanel extends Div {
         }
         feedback.add(
                 idempotent && failure instanceof EngineException.UnknownOutcome
-                        ? new MessageBanner(
-                                MessageBanner.Kind.PROBLEM,
-                                errors.title(failure, getLocale()),
-                                getTranslation("form.send-again"))
+                        ? MessageBanner.problem(errors.title(failure, getLocale()), getTranslation("form.send-again"))
                         : errors.banner(failure, getLocale()));
         feedback.getElement().setAttribute("tabindex", "-1").executeJs("this.focus(); this.scrollIntoView()");
     }

@@ -194,8 +194,7 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
                 .claimNext(CurrentUser.actor(), location.filter(), location.task())
                 .ifPresentOrElse(
                         this::open,
-                        () -> feedback.add(new MessageBanner(
-                                MessageBanner.Kind.NOTE, t("inbox.next.none"), t("inbox.next.none.text")))));
+                        () -> feedback.add(MessageBanner.note(t("inbox.next.none"), t("inbox.next.none.text")))));
     }
 
     private void open(NextResult next) {
@@ -203,7 +202,7 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
         refresh();
         showTask();
         MessageBanner explanation =
-                new MessageBanner(MessageBanner.Kind.NOTE, t("inbox.next.why"), formatter.explainNext(next));
+                MessageBanner.note(t("inbox.next.why"), formatter.explainNext(next));
         explanation.setId("inbox-why");
         detail.addComponentAsFirst(explanation);
         focus(explanation);

@@ -10,7 +10,6 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.InboxService;
 import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.FilterOptions;
@@ -74,12 +73,9 @@ class SaveFilterForm extends Div {
         problem.removeAll();
         try {
             action.run();
-            onDone.accept(new MessageBanner(MessageBanner.Kind.NOTE, successMessage, ""));
-        } catch (InvalidInput error) {
-            String message = String.join(" ", errors.problems(error, formatter.locale()));
-            problem.add(new MessageBanner(MessageBanner.Kind.PROBLEM, formatter.t("inbox.save.refused"), message));
+            onDone.accept(MessageBanner.note(successMessage, ""));
         } catch (EngineException error) {
-            problem.add(errors.banner(error, formatter.locale()));
+            problem.add(errors.banner(error, formatter.t("inbox.save.refused"), formatter.locale()));
         }
     }
 }

@@ -146,10 +146,6 @@ class TaskPanel extends Div {
     private void complete(UserTaskService.Task task, Map<String, Object> values) {
         context.engine.tasks().complete(CurrentUser.actor(), task.id(), values);
         RouterLink follow = new RouterLink(getTranslation("inbox.task.follow"), CaseView.class, task.caseNumber());
-        listener.onFinished(new MessageBanner(
-                MessageBanner.Kind.DONE,
-                getTranslation("inbox.task.done"),
-                getTranslation("inbox.task.done.text", name(task)),
-                follow));
+        listener.onFinished(MessageBanner.done(getTranslation("inbox.task.done"), getTranslation("inbox.task.done.text", name(task)), follow));
     }
 }

@@ -40,8 +40,7 @@ class IncidentCausePanel extends Div {
     private final Div formArea = new Div();
     private final Div list = new Div();
     private final Div content = new Div();
-    private final MessageBanner resolvedBanner = new MessageBanner(
-            MessageBanner.Kind.DONE, getTranslation("incidents.gone"), getTranslation("incidents.gone.text"));
+    private final MessageBanner resolvedBanner = MessageBanner.done(getTranslation("incidents.gone"), getTranslation("incidents.gone.text"));
     private transient Optional<Cause> rendered = Optional.empty();
 
     IncidentCausePanel(ProcessAdminContext context, String id) {
@@ -133,7 +132,7 @@ class IncidentCausePanel extends Div {
                             context.adminService().retry(CurrentUser.actor(), incident.id(), reason);
                             feedback.removeAll();
                             feedback.add(
-                                    new MessageBanner(MessageBanner.Kind.DONE, t("act.done"), t("act.retry.done")));
+                                    MessageBanner.done(t("act.done"), t("act.retry.done")));
                             refresh();
                         },
                         new Paragraph(t("batch.effect.RETRY")))
@@ -149,13 +148,10 @@ class IncidentCausePanel extends Div {
             try {
                 context.adminService().saveNote(CurrentUser.actor(), id, text.value());
                 text.clear();
-                result.add(new MessageBanner(MessageBanner.Kind.DONE, t("incidents.note.kept"), ""));
+                result.add(MessageBanner.done(t("incidents.note.kept"), ""));
                 refresh();
-            } catch (EngineException.InvalidInput invalid) {
-                String problems = String.join(" ", context.errors().problems(invalid, getLocale()));
-                result.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("act.not-done"), problems));
             } catch (EngineException error) {
-                result.add(context.errors().banner(error, getLocale()));
+                result.add(context.errors().banner(error, t("act.not-done"), getLocale()));
             }
         });
         return ProcessAdminContext.styled(new Div(new H2(t("incidents.note")), result, text, save), "cause-note");

@@ -108,7 +108,7 @@ public class InterventionView extends AbstractConsoleView implements BeforeEnter
 
     private void onActionDone() {
         feedback.removeAll();
-        feedback.add(new MessageBanner(MessageBanner.Kind.DONE, t("act.done"), t("intervene.done")));
+        feedback.add(MessageBanner.done(t("act.done"), t("intervene.done")));
         refresh();
     }
 
@@ -127,11 +127,7 @@ public class InterventionView extends AbstractConsoleView implements BeforeEnter
             Component retry = incident.source() == Source.MESSAGE
                     ? text(t("incidents.by-itself"))
                     : ProcessAdminContext.actionButton(t("act.retry"), () -> forms.retry(incident));
-            status.add(new MessageBanner(
-                    MessageBanner.Kind.PROBLEM,
-                    t("incidents.at", forms.names(List.of(incident.element()))),
-                    "",
-                    retry));
+            status.add(MessageBanner.problem(t("incidents.at", forms.names(List.of(incident.element()))), "", retry));
         }
         Div buttons = ProcessAdminContext.styled(new Div(), "links", "acts");
         if (!caseState.suspended()) {

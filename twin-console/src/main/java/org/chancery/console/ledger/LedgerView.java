@@ -94,11 +94,11 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
         LedgerStatus ledgerStatus = ledger.status();
         status.removeAll();
         if (engine.availability() == EngineAvailability.DIVERGED) {
-            status.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("ledger.diverged.title"), t("ledger.diverged")));
+            status.add(MessageBanner.problem(t("ledger.diverged.title"), t("ledger.diverged")));
         } else if (!ledgerStatus.quorum()) {
-            status.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("ledger.noquorum.title"), t("ledger.noquorum")));
+            status.add(MessageBanner.problem(t("ledger.noquorum.title"), t("ledger.noquorum")));
         } else if (engine.availability() == EngineAvailability.NO_PERSON_KEYS) {
-            status.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("ledger.nokeys.title"), t("ledger.nokeys")));
+            status.add(MessageBanner.problem(t("ledger.nokeys.title"), t("ledger.nokeys")));
         }
         KeyValueList details = new KeyValueList()
                 .addItem(t("ledger.height"), String.valueOf(ledgerStatus.head().size()));

@@ -46,8 +46,7 @@ class LedgerWitnessList extends Div {
         }
         all.stream()
                 .filter(witness -> witness.splitViews() > 0)
-                .forEach(witness -> add(new MessageBanner(
-                        MessageBanner.Kind.PROBLEM, t("ledger.split.title"), t("ledger.split", witness.name()))));
+                .forEach(witness -> add(MessageBanner.problem(t("ledger.split.title"), t("ledger.split", witness.name()))));
         DataTable rows = new DataTable(
                 t("ledger.witnesses"),
                 List.of(t("ledger.witness"), t("ledger.cosigned"), t("ledger.cosigned.at"), t("ledger.conformance")));

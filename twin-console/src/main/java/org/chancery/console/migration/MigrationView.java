@@ -145,10 +145,7 @@ public class MigrationView extends AbstractConsoleView implements BeforeEnterObs
                                         () -> new BatchLauncher(context, formArea)
                                                 .open(request, request.subject(), from)),
                                 "primary")
-                        : new MessageBanner(
-                                MessageBanner.Kind.PROBLEM,
-                                t("migration.blocked"),
-                                t("migration.blocked.text", blocked.size())));
+                        : MessageBanner.problem(t("migration.blocked"), t("migration.blocked.text", blocked.size())));
     }
 
     private Div versionSelect(Request request, Set<Integer> versions) {

@@ -130,7 +130,7 @@ public class ServiceVersionsView extends AbstractConsoleView implements BeforeEn
                                     .setServiceSuspended(
                                             CurrentUser.actor(), service.key(), !service.suspended(), reason);
                             feedback.removeAll();
-                            feedback.add(new MessageBanner(MessageBanner.Kind.DONE, t("act.done"), ""));
+                            feedback.add(MessageBanner.done(t("act.done"), ""));
                             refresh();
                         },
                         new Paragraph(t(service.suspended() ? "versions.reopen.text" : "versions.close.text", name)))

@@ -64,13 +64,13 @@ class MembershipChangeForm extends Div {
         Optional.of(leaving.value()).filter(node -> !node.isEmpty()).ifPresent(node -> changes.add("remove " + node));
         Optional.of(other.value()).filter(text -> !text.isEmpty()).ifPresent(changes::add);
         if (changes.isEmpty()) {
-            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("nodes.nothing"), ""));
+            feedback.add(MessageBanner.problem(getTranslation("nodes.nothing"), ""));
         } else if (changes.size() > 1 && !other.value().isEmpty()) {
-            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("nodes.other.alone"), ""));
+            feedback.add(MessageBanner.problem(getTranslation("nodes.other.alone"), ""));
         } else if (context.reauthenticator().verify(password.value())) {
             submit(changes);
         } else {
-            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("nodes.password.wrong"), ""));
+            feedback.add(MessageBanner.problem(getTranslation("nodes.password.wrong"), ""));
         }
         password.clear();
     }
@@ -81,8 +81,7 @@ class MembershipChangeForm extends Div {
             line.clear();
             leaving.clear();
             other.clear();
-            feedback.add(new MessageBanner(
-                    MessageBanner.Kind.DONE, getTranslation("nodes.sent", number), getTranslation("nodes.sent.text")));
+            feedback.add(MessageBanner.done(getTranslation("nodes.sent", number), getTranslation("nodes.sent.text")));
         } catch (EngineException error) {
             feedback.add(context.errors().banner(error, getLocale()));
         }

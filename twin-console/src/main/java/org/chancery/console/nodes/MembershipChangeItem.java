@@ -11,7 +11,6 @@ import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ClusterNodeService;
-import org.chancery.engine.EngineException;
 
 /** Shows one membership change with its proposer, and lets the user decide on it if permitted. */
 class MembershipChangeItem extends Div {
@@ -72,17 +71,12 @@ class MembershipChangeItem extends Div {
             execute(() -> context.nodes().confirm(CurrentUser.actor(), change.number(), change.changes()));
         } else {
             feedback.removeAll();
-            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("nodes.password.wrong"), ""));
+            feedback.add(MessageBanner.problem(getTranslation("nodes.password.wrong"), ""));
         }
         password.clear();
     }
 
     private void execute(Runnable action) {
-        feedback.removeAll();
-        try {
-            action.run();
-        } catch (EngineException error) {
-            feedback.add(context.errors().banner(error, getLocale()));
-        }
+        context.errors().reportIn(feedback, action);
     }
 }

@@ -92,13 +92,10 @@ class NotificationContactForm extends Section {
         try {
             action.run();
             address.clear();
-            outcome.add(new MessageBanner(MessageBanner.Kind.DONE, getTranslation(successKey), ""));
+            outcome.add(MessageBanner.done(getTranslation(successKey), ""));
             refresh();
-        } catch (EngineException.InvalidInput invalid) {
-            String problems = String.join(" ", errors.problems(invalid, getLocale()));
-            outcome.add(new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("contact.refused"), problems));
         } catch (EngineException error) {
-            outcome.add(errors.banner(error, getLocale()));
+            outcome.add(errors.banner(error, getTranslation("contact.refused"), getLocale()));
         }
         outcome.getElement().callJsFunction("focus"); // the focused button may have been removed
     }

@@ -27,7 +27,6 @@ import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.ShardRegistry;
 
@@ -142,13 +141,10 @@ public class NotificationsView extends AbstractConsoleView implements BeforeEnte
 
     /** Marks only the displayed notifications, so that one arriving concurrently stays unread. */
     private void markRead() {
-        problem.removeAll();
-        try {
+        errors.reportIn(problem, () -> {
             notifications.markRead(CurrentUser.actor(), visibleUnreadIds());
             refresh();
             unread.getElement().callJsFunction("focus"); // the button is now hidden
-        } catch (EngineException error) {
-            problem.add(errors.banner(error, getLocale()));
-        }
+        });
     }
 }

@@ -113,7 +113,7 @@ class OrganisationEditForm extends HtmlContainer {
                 fields.get(problem.field()).inputElement().setAttribute("aria-invalid", "true");
             }
         }
-        return new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("duties.not-saved"), "", list);
+        return MessageBanner.problem(getTranslation("duties.not-saved"), "", list);
     }
 
     /** Focuses the component once it is displayed. */

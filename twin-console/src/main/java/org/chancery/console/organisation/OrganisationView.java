@@ -27,7 +27,6 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.OrganisationService.Department;
 import org.chancery.engine.OrganisationService.Member;
 import org.chancery.engine.OrganisationService.OrgChart;
@@ -67,13 +66,8 @@ public class OrganisationView extends AbstractConsoleView implements BeforeEnter
     }
 
     private void show() {
-        feedback.removeAll();
         body.removeAll();
-        try {
-            show(context.organisationService().chart(CurrentUser.actor()));
-        } catch (EngineException error) {
-            feedback.add(context.errors().banner(error, getLocale()));
-        }
+        context.errors().reportIn(feedback, () -> show(context.organisationService().chart(CurrentUser.actor())));
     }
 
     private void show(OrgChart chart) {
@@ -219,7 +213,7 @@ public class OrganisationView extends AbstractConsoleView implements BeforeEnter
     private void onSaved(String message) {
         show();
         feedback.add(OrganisationEditForm.withFocus(
-                new MessageBanner(MessageBanner.Kind.DONE, message, t("duties.recorded"))));
+                MessageBanner.done(message, t("duties.recorded"))));
     }
 
     private static Component groups(Set<String> groups) {

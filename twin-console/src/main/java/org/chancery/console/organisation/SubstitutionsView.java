@@ -54,16 +54,11 @@ public class SubstitutionsView extends AbstractConsoleView {
     }
 
     private void refresh() {
-        feedback.removeAll();
         body.removeAll();
-        try {
-            body.add(
+        context.errors().reportIn(feedback, () -> body.add(
                     table(context.organisationService().substitutions(CurrentUser.actor())),
                     new H2(t("duties.cover")),
-                    form());
-        } catch (EngineException error) {
-            feedback.add(context.errors().banner(error, getLocale()));
-        }
+                    form()));
     }
 
     private Component form() {
@@ -149,7 +144,7 @@ public class SubstitutionsView extends AbstractConsoleView {
     private void onSaved(String message) {
         refresh();
         feedback.add(OrganisationEditForm.withFocus(
-                new MessageBanner(MessageBanner.Kind.DONE, message, t("duties.recorded"))));
+                MessageBanner.done(message, t("duties.recorded"))));
     }
 
     private String name(String personId) {

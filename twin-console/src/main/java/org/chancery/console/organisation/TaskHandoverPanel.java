@@ -25,14 +25,10 @@ class TaskHandoverPanel extends Div {
         this.context = context;
         addClassName("handover");
         if (handling.barred()) {
-            add(new MessageBanner(
-                    MessageBanner.Kind.NOTE, getTranslation("duties.barred"), getTranslation("duties.barred.text")));
+            add(MessageBanner.note(getTranslation("duties.barred"), getTranslation("duties.barred.text")));
         } else {
             handling.onBehalfOf()
-                    .ifPresent(absent -> add(new MessageBanner(
-                            MessageBanner.Kind.NOTE,
-                            getTranslation("duties.standing-in", name(absent)),
-                            getTranslation("duties.standing-in.text"))));
+                    .ifPresent(absent -> add(MessageBanner.note(getTranslation("duties.standing-in", name(absent)), getTranslation("duties.standing-in.text"))));
         }
         if (handling.canDelegate() || handling.canAssign()) {
             add(handoverForm(
@@ -58,10 +54,7 @@ class TaskHandoverPanel extends Div {
             } else {
                 context.organisationService().assign(CurrentUser.actor(), taskId, to.value());
             }
-            onHandedOver.accept(new MessageBanner(
-                    MessageBanner.Kind.DONE,
-                    getTranslation(actionKey + ".done", name(to.value())),
-                    getTranslation("duties.handed.text")));
+            onHandedOver.accept(MessageBanner.done(getTranslation(actionKey + ".done", name(to.value())), getTranslation("duties.handed.text")));
         });
         return new NativeDetails(getTranslation(actionKey), form);
     }

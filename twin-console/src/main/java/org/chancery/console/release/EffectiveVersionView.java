@@ -96,7 +96,7 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
             content.add(instant.flatMap(when -> context.workbench().releases().proveActiveVersion(service, when))
                     .map(proof -> proofSection(proof, instant.orElseThrow()))
                     .orElseGet(() ->
-                            new MessageBanner(MessageBanner.Kind.NOTE, t("in-force.none"), t("in-force.none.text"))));
+                            MessageBanner.note(t("in-force.none"), t("in-force.none.text"))));
         } catch (EngineException error) {
             content.add(context.errors().banner(error, getLocale()));
         }

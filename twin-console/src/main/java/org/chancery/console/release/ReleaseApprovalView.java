@@ -63,7 +63,7 @@ public class ReleaseApprovalView extends AbstractDraftView {
                     newest.map(Release::terms),
                     this::execute));
         } else if (newest.isEmpty()) {
-            content.add(new MessageBanner(MessageBanner.Kind.NOTE, t("enact.none"), ""));
+            content.add(MessageBanner.note(t("enact.none"), ""));
         }
         if (newest.isPresent()) {
             content.add(new H2(t("enact.history")), historyTable());

@@ -164,7 +164,7 @@ class ReleaseProposalForm extends Div {
             UnorderedList list = new UnorderedList();
             obstacles.forEach(obstacle -> list.add(new ListItem(formatter.obstacle(obstacle))));
             MessageBanner missing =
-                    new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("enact.missing"), "", list);
+                    MessageBanner.problem(getTranslation("enact.missing"), "", list);
             missing.setId("enactment-obstacles");
             evidenceArea.add(missing);
         }

@@ -78,8 +78,7 @@ final class ScenarioEditorPanel extends Section {
         outcome.removeAll();
         result.ifPresent(known -> outcome.add(known.failure()
                 .map(this::failureBanner)
-                .orElseGet(() -> new MessageBanner(
-                        MessageBanner.Kind.DONE, getTranslation("scenarios.passed", known.millis() / 1000.0), ""))));
+                .orElseGet(() -> MessageBanner.done(getTranslation("scenarios.passed", known.millis() / 1000.0), ""))));
     }
 
     private MessageBanner failureBanner(ScenarioService.Failure failure) {

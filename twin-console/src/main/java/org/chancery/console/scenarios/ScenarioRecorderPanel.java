@@ -176,7 +176,7 @@ final class ScenarioRecorderPanel extends Section {
                     .toInstant());
         } catch (DateTimeParseException incomplete) {
             showMessage(
-                    new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("scenarios.record.no-moment"), ""));
+                    MessageBanner.problem(getTranslation("scenarios.record.no-moment"), ""));
             feedback.getElement().executeJs("this.focus()");
         }
     }

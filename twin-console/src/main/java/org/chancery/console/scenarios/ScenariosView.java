@@ -155,8 +155,7 @@ public class ScenariosView extends AbstractDraftView {
         String file = name + ModelFiles.SCENARIO;
         boolean taken = scenarioFiles().contains(file) && !replacing.equals(Optional.of(file));
         if (name.isEmpty() || taken) {
-            showMessage(new MessageBanner(
-                    MessageBanner.Kind.PROBLEM, t(taken ? "scenarios.name.taken" : "scenarios.name.none"), ""));
+            showMessage(MessageBanner.problem(t(taken ? "scenarios.name.taken" : "scenarios.name.none"), ""));
         } else if (save(Map.of(file, content), Set.of())) {
             navigate("file", file);
             return Optional.of(file);
@@ -168,10 +167,7 @@ public class ScenariosView extends AbstractDraftView {
     private void remove(String file) {
         if (save(Map.of(), Set.of(file))) {
             navigate();
-            showMessage(new MessageBanner(
-                    MessageBanner.Kind.DONE,
-                    t("scenarios.removed", ScenarioSummaryPanel.name(file)),
-                    t("scenarios.removed.back")));
+            showMessage(MessageBanner.done(t("scenarios.removed", ScenarioSummaryPanel.name(file)), t("scenarios.removed.back")));
         }
     }
 

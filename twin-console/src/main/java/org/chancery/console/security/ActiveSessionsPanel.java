@@ -96,10 +96,7 @@ class ActiveSessionsPanel extends Section {
         others.forEach(session -> registry.end(session, Outcome.ENDED));
         refresh();
         feedback.removeAll();
-        feedback.add(new MessageBanner(
-                MessageBanner.Kind.DONE,
-                getTranslation("sessions.ended", others.size()),
-                getTranslation("sessions.ended.text")));
+        feedback.add(MessageBanner.done(getTranslation("sessions.ended", others.size()), getTranslation("sessions.ended.text")));
         feedback.getElement().callJsFunction("focus"); // the focused button was removed
     }
 }

@@ -90,8 +90,7 @@ public class LoginAuditView extends AbstractConsoleView implements BeforeEnterOb
         Query query = Query.parse(event.getLocation().getQueryParameters());
         list.removeAll();
         if (journal.pendingCount() > 0) {
-            list.add(new MessageBanner(
-                    MessageBanner.Kind.NOTE, t("logins.waiting", journal.pendingCount()), t("logins.waiting.text")));
+            list.add(MessageBanner.note(t("logins.waiting", journal.pendingCount()), t("logins.waiting.text")));
         }
         try {
             list.add(filters(query));

@@ -83,7 +83,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
 
     private void showError(LoginError error) {
         errorArea.removeAll();
-        errorArea.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("login.trouble"), t("login.trouble." + error)));
+        errorArea.add(MessageBanner.problem(t("login.trouble"), t("login.trouble." + error)));
     }
 
     private Div alternativeMethods(LoginProperties.Provider provider) {

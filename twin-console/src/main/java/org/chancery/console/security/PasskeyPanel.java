@@ -63,15 +63,12 @@ class PasskeyPanel extends Section {
     }
 
     private void refresh() {
-        list.removeAll();
-        try {
+        errors.reportIn(list, () -> {
             List<Passkey> registered = passkeys.findByAccount(account);
             Paragraph none = new Paragraph(getTranslation("passkeys.none"));
             none.addClassName("muted");
             list.add(registered.isEmpty() ? none : table(registered));
-        } catch (EngineException error) {
-            list.add(errors.banner(error, getLocale()));
-        }
+        });
     }
 
     private DataTable table(List<Passkey> registered) {
@@ -135,8 +132,7 @@ class PasskeyPanel extends Section {
             return errorBanner(getTranslation("passkeys.not-accepted"));
         }
         name.clear();
-        return new MessageBanner(
-                MessageBanner.Kind.DONE, getTranslation("passkeys.done"), getTranslation("passkeys.done.text"));
+        return MessageBanner.done(getTranslation("passkeys.done"), getTranslation("passkeys.done.text"));
     }
 
     private void remove(Passkey passkey) {
@@ -144,10 +140,7 @@ class PasskeyPanel extends Section {
             if (passkeys.remove(account, passkey).stream().anyMatch(ActiveSessionsPanel::isCurrent)) {
                 getUI().ifPresent(ui -> ui.getPage().reload()); // redirects to the login page
             }
-            return new MessageBanner(
-                    MessageBanner.Kind.DONE,
-                    getTranslation("passkeys.removed"),
-                    getTranslation("passkeys.removed.text"));
+            return MessageBanner.done(getTranslation("passkeys.removed"), getTranslation("passkeys.removed.text"));
         });
     }
 
@@ -161,7 +154,7 @@ class PasskeyPanel extends Section {
     }
 
     private MessageBanner errorBanner(String text) {
-        return new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("passkeys.not-added"), text);
+        return MessageBanner.problem(getTranslation("passkeys.not-added"), text);
     }
 
     private void showBanner(MessageBanner banner) {

@@ -42,14 +42,14 @@ class ShardForm extends Div {
                 .collect(Collectors.toCollection(TreeSet::new));
         feedback.removeAll();
         if (shardName.isEmpty() || jurisdictions.isEmpty()) {
-            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("shards.not-added"), t("shards.incomplete")));
+            feedback.add(MessageBanner.problem(t("shards.not-added"), t("shards.incomplete")));
             return;
         }
         NativeButton back = button("shards.back", "plain", this::backToEditing);
         Div buttons = new Div(button("shards.confirm", "primary", () -> submit(shardName, jurisdictions)), back);
         buttons.addClassName("links");
         String text = t("shards.sure.text", String.join(t("list.and"), jurisdictions));
-        feedback.add(new MessageBanner(MessageBanner.Kind.NOTE, t("shards.sure", shardName), text, buttons));
+        feedback.add(MessageBanner.note(t("shards.sure", shardName), text, buttons));
         fields.setVisible(false);
         back.focus();
     }
@@ -67,12 +67,9 @@ class ShardForm extends Div {
             name.clear();
             codes.clear();
             feedback.add(
-                    new MessageBanner(MessageBanner.Kind.DONE, t("shards.added", shardName), t("shards.added.text")));
-        } catch (EngineException.InvalidInput invalid) {
-            String problems = String.join(" ", errors.problems(invalid, getLocale()));
-            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("shards.not-added"), problems));
+                    MessageBanner.done(t("shards.added", shardName), t("shards.added.text")));
         } catch (EngineException error) {
-            feedback.add(errors.banner(error, getLocale()));
+            feedback.add(errors.banner(error, t("shards.not-added"), getLocale()));
         }
     }
 

@@ -1,5 +1,7 @@
 package org.chancery.console.shell;
 
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.HasComponents;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +36,24 @@ public final class ErrorMessages {
         }
         return new MessageBanner(MessageBanner.Kind.PROBLEM, title(error, locale), text(error, locale));
     }
+
+    /** Returns a banner for a form that belongs to no model. Validation problems are listed under the given title. */
+    public MessageBanner banner(EngineException error, String invalidTitle, Locale locale) {
+        return error instanceof EngineException.InvalidInput invalid
+                ? MessageBanner.problem(invalidTitle, String.join(" ", problems(invalid, locale)))
+                : banner(error, locale);
+    }
+
+    /** Clears an area of the current UI, runs an action, and shows any engine error in that area. */
+    public void reportIn(HasComponents area, Runnable action) {
+        area.removeAll();
+        try {
+            action.run();
+        } catch (EngineException error) {
+            area.add(banner(error, UI.getCurrent().getLocale()));
+        }
+    }
+
 
     /** Unwraps a generic failure to an underlying engine exception, which is more informative. */
     private static EngineException unwrap(EngineException thrown) {

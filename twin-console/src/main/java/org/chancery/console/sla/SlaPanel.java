@@ -188,12 +188,9 @@ public class SlaPanel extends Section {
             SlaFormatter formatter = context.formatter(getLocale());
             String text = shown.map(now -> getTranslation(successKey + ".text", formatter.due(now.statutory())))
                     .orElse("");
-            result.add(new MessageBanner(MessageBanner.Kind.DONE, getTranslation(successKey), text));
+            result.add(MessageBanner.done(getTranslation(successKey), text));
         } catch (EngineException.InvalidInput missing) {
-            result.add(new MessageBanner(
-                    MessageBanner.Kind.PROBLEM,
-                    getTranslation("clock.pause.choose"),
-                    String.join(" ", context.errors().problems(missing, getLocale()))));
+            result.add(MessageBanner.problem(getTranslation("clock.pause.choose"), String.join(" ", context.errors().problems(missing, getLocale()))));
         } catch (EngineException error) {
             result.add(context.errors().banner(error, getLocale()));
             refresh();

@@ -172,7 +172,7 @@ public class DraftTimelineView extends AbstractDraftView {
         NativeButton button = new NativeButton(text, click -> {
             if (tryExecute(action)) {
                 reload();
-                showMessage(new MessageBanner(MessageBanner.Kind.DONE, successMessage, ""));
+                showMessage(MessageBanner.done(successMessage, ""));
             }
         });
         button.addClassName(style);

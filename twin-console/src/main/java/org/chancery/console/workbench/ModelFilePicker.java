@@ -60,7 +60,7 @@ class ModelFilePicker extends Div {
 
     private void showError(String message) {
         errorArea.removeAll();
-        errorArea.add(new MessageBanner(MessageBanner.Kind.PROBLEM, text("unusable"), message));
+        errorArea.add(MessageBanner.problem(text("unusable"), message));
     }
 
     private String text(String key) {

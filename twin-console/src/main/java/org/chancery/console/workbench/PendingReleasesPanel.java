@@ -83,10 +83,7 @@ public class PendingReleasesPanel extends Section {
 
     private MessageBanner bundledUpdateBanner(BundledService bundled) {
         String service = context.serviceTitle(bundled.service(), getLocale());
-        MessageBanner banner = new MessageBanner(
-                MessageBanner.Kind.NOTE,
-                getTranslation("enact.shipped", service),
-                getTranslation("enact.shipped.text"));
+        MessageBanner banner = MessageBanner.note(getTranslation("enact.shipped", service), getTranslation("enact.shipped.text"));
         if (WorkbenchContext.canEdit(actor)) {
             NativeButton button =
                     new NativeButton(getTranslation("enact.shipped.begin"), click -> createDraft(bundled, banner));

@@ -21,7 +21,6 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.DraftService.Draft;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ModelService;
 
@@ -72,12 +71,7 @@ public class WorkbenchView extends AbstractConsoleView {
 
     /** @param draftCreator creates a draft and returns its id */
     private void createAndOpen(Supplier<String> draftCreator) {
-        messages.removeAll();
-        try {
-            ConsoleNavigator.navigate(DraftTab.EDIT.url(draftCreator.get()));
-        } catch (EngineException error) {
-            messages.add(context.errors().banner(error, getLocale()));
-        }
+        context.errors().reportIn(messages, () -> ConsoleNavigator.navigate(DraftTab.EDIT.url(draftCreator.get())));
     }
 
     private void showDrafts() {
