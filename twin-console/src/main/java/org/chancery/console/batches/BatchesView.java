@@ -85,9 +85,7 @@ public class BatchesView extends AbstractConsoleView implements BeforeEnterObser
     }
 
     private void render(List<Batch> batches) {
-        DataTable rows = new DataTable(
-                t("batches.title"),
-                List.of(t("batch.act"), t("batch.service"), t("batch.by"), t("batch.state"), t("batch.progress")));
+        DataTable rows = DataTable.translated("batches.title", "batch.act", "batch.service", "batch.by", "batch.state", "batch.progress");
         bars.clear();
         Map<String, String> services = new HashMap<>();
         for (Batch batch : batches) {

@@ -96,9 +96,7 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
             list.add(emptyState());
             return;
         }
-        DataTable rows = new DataTable(
-                t("cases.title"),
-                List.of(t("case.number"), t("case.subject"), t("case.status"), t("case.started"), t("case.promised")));
+        DataTable rows = DataTable.translated("cases.title", "case.number", "case.subject", "case.status", "case.started", "case.promised");
         found.stream().limit(PAGE_SIZE).forEach(summary -> addRow(rows, summary));
         list.add(rows, pager(found.size() > PAGE_SIZE));
     }

@@ -31,7 +31,7 @@ class CaseWitnessTable extends Div {
         this.time = time;
         addClassName("witnessed");
         DataTable rows =
-                new DataTable(t("seal.witnesses"), List.of(t("seal.witness"), t("seal.cosigned"), t("seal.judged")));
+                DataTable.translated("seal.witnesses", "seal.witness", "seal.cosigned", "seal.judged");
         witnesses.forEach(item -> rows.addRow(new Span(item.witness()), cosignatureCell(item), conformanceCell(item)));
         add(new H3(t("seal.witnesses")), rows);
     }

@@ -95,8 +95,7 @@ class CertificationPanel extends Div {
     }
 
     private DataTable signatureTable(CertificationStatus status) {
-        DataTable rows = new DataTable(
-                t("seal.signatures"), List.of(t("seal.witness"), t("seal.states"), t("seal.signed"), t("seal.size")));
+        DataTable rows = DataTable.translated("seal.signatures", "seal.witness", "seal.states", "seal.signed", "seal.size");
         for (CertificationStatus.Signature signature : status.signatures()) {
             rows.addRow(
                     new Span(signature.witness()),

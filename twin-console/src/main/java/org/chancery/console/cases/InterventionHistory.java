@@ -5,7 +5,6 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
-import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DataTable;
@@ -34,11 +33,7 @@ public class InterventionHistory extends Div {
         }
         CaseStepFormatter formatter =
                 new CaseStepFormatter(definitionId, texts, time, getLocale(), this::getTranslation);
-        DataTable rows = new DataTable(
-                getTranslation("intervene.history"),
-                Stream.of("intervene.what", "intervene.who", "intervene.entry")
-                        .map(this::getTranslation)
-                        .toList());
+        DataTable rows = DataTable.translated("intervene.history", "intervene.what", "intervene.who", "intervene.entry");
         for (CaseService.Step step : interventions.reversed()) {
             String leaf = String.valueOf(step.leaf());
             Span when = new Span(time.dateTimeWithSeconds(step.at(), getLocale()));

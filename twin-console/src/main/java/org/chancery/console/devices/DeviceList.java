@@ -69,14 +69,7 @@ class DeviceList extends Section {
     }
 
     private DataTable table(List<Device> devices) {
-        DataTable rows = new DataTable(
-                context.t("devices.register"),
-                List.of(
-                        context.t("devices.device"),
-                        context.t("devices.name"),
-                        context.t("devices.state"),
-                        context.t("devices.gateway"),
-                        context.t("devices.changed")));
+        DataTable rows = DataTable.translated("devices.register", "devices.device", "devices.name", "devices.state", "devices.gateway", "devices.changed");
         for (Device device : devices) {
             rows.addRow(
                     context.link(location.withDevice(device.id())),

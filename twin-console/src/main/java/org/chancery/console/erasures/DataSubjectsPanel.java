@@ -39,12 +39,7 @@ class DataSubjectsPanel extends Section {
             add(new Paragraph(getTranslation("erasures.persons.none")));
             return;
         }
-        DataTable rows = new DataTable(
-                getTranslation("erasures.persons.caption"),
-                List.of(
-                        getTranslation("erasures.whom"),
-                        getTranslation("erasure.state"),
-                        getTranslation("erasure.open")));
+        DataTable rows = DataTable.translated("erasures.persons.caption", "erasures.whom", "erasure.state", "erasure.open");
         for (DataSubject person : persons) {
             rows.addRow(formatter.describePerson(person, getLocale()), stateCell(person), actionCell(person));
         }

@@ -69,9 +69,7 @@ class HouseholdErasurePanel extends Section {
         if (accesses.isEmpty()) {
             return;
         }
-        DataTable rows = new DataTable(
-                getTranslation("households.copies"),
-                List.of(getTranslation("case.number"), getTranslation("households.copies.read")));
+        DataTable rows = DataTable.translated("households.copies", "case.number", "households.copies.read");
         accesses.forEach(access -> rows.addRow(
                 ErasuresView.link(access.caseNumber(), "case", access.caseNumber()),
                 new Span(time.dateTime(access.at(), getLocale()))));

@@ -39,9 +39,7 @@ final class CaseSearchResults extends Section {
             add(note(formatter.t("inbox.cases.none")));
             return;
         }
-        DataTable rows = new DataTable(
-                formatter.t("inbox.cases"),
-                List.of(formatter.t("case.number"), formatter.t("case.subject"), formatter.t("case.status")));
+        DataTable rows = DataTable.translated("inbox.cases", "case.number", "case.subject", "case.status");
         for (Summary one : found) {
             RouterLink number = new RouterLink(one.number(), CaseView.class, one.number());
             number.addClassName("case-number");

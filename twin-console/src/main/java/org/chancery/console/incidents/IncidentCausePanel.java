@@ -107,7 +107,7 @@ class IncidentCausePanel extends Div {
 
     private void showIncidents(Cause cause, List<Incident> incidents) {
         DataTable rows =
-                new DataTable(t("incidents.cases"), List.of(t("case.number"), t("incidents.since"), t("act.column")));
+                DataTable.translated("incidents.cases", "case.number", "incidents.since", "act.column");
         for (Incident incident : incidents) {
             NativeButton retry = ProcessAdminContext.styled(
                     new NativeButton(t("act.retry"), click -> openRetryForm(incident)), "link");

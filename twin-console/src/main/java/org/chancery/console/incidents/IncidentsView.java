@@ -75,9 +75,7 @@ public class IncidentsView extends AbstractConsoleView implements BeforeEnterObs
             content.add(ProcessAdminContext.styled(new Div(new Paragraph(t("incidents.none"))), "empty"));
             return;
         }
-        DataTable rows = new DataTable(
-                t("incidents.title"),
-                List.of(t("incidents.step"), t("incidents.count"), t("incidents.failure"), t("incidents.last")));
+        DataTable rows = DataTable.translated("incidents.title", "incidents.step", "incidents.count", "incidents.failure", "incidents.last");
         causes.forEach(cause -> addRow(rows, cause));
         content.add(rows);
     }

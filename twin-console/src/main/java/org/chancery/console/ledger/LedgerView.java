@@ -12,7 +12,6 @@ import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -134,15 +133,7 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
     }
 
     private DataTable voterTable(LedgerStatus ledgerStatus) {
-        DataTable rows = new DataTable(
-                t("ledger.voters"),
-                List.of(
-                        t("ledger.voter"),
-                        t("ledger.role"),
-                        t("ledger.kind"),
-                        t("ledger.height"),
-                        t("ledger.root"),
-                        t("ledger.address")));
+        DataTable rows = DataTable.translated("ledger.voters", "ledger.voter", "ledger.role", "ledger.kind", "ledger.height", "ledger.root", "ledger.address");
         for (LedgerStatus.Peer peer : ledgerStatus.peers()) {
             Span role = text(t("peer." + peer.role()));
             role.addClassNames("tag", "peer-" + peer.role().name().toLowerCase(Locale.ROOT));

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.shell.DataTable;
 import org.chancery.engine.ProcessAdminService.Mapping;
@@ -26,11 +25,7 @@ class MigrationMappingTable extends Div {
         this.context = context;
         this.request = request;
         this.to = to;
-        DataTable rows = new DataTable(
-                getTranslation("migration.step.mapping"),
-                Stream.of("migration.current-step", "migration.cases", "migration.becomes", "migration.check")
-                        .map(this::getTranslation)
-                        .toList());
+        DataTable rows = DataTable.translated("migration.step.mapping", "migration.current-step", "migration.cases", "migration.becomes", "migration.check");
         for (Mapping mapping : mappings) {
             String name = context.elementName(from, mapping.element(), getLocale());
             rows.addRow(

@@ -84,16 +84,7 @@ public class ModelsView extends AbstractConsoleView implements BeforeEnterObserv
             versions.add(new Paragraph(t("models.none")));
             return;
         }
-        DataTable rows = new DataTable(
-                t("models.versions"),
-                List.of(
-                        t("models.process"),
-                        t("models.version"),
-                        t("models.state"),
-                        t("models.deployed"),
-                        t("models.by"),
-                        t("models.hash"),
-                        t("documentation.column")));
+        DataTable rows = DataTable.translated("models.versions", "models.process", "models.version", "models.state", "models.deployed", "models.by", "models.hash", "documentation.column");
         Set<String> newest = new HashSet<>();
         for (ModelService.Version version : all) {
             rows.addRow(

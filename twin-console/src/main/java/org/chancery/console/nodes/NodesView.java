@@ -127,14 +127,7 @@ public class NodesView extends AbstractConsoleView {
     private DataTable nodeTable(List<ClusterMembership.Node> nodes) {
         Map<String, Peer> peers =
                 engine.ledger().status().peers().stream().collect(Collectors.toMap(Peer::id, Function.identity()));
-        DataTable rows = new DataTable(
-                t("nodes.title"),
-                List.of(
-                        t("ledger.voter"),
-                        t("ledger.role"),
-                        t("ledger.height"),
-                        t("ledger.address"),
-                        t("nodes.certificate")));
+        DataTable rows = DataTable.translated("nodes.title", "ledger.voter", "ledger.role", "ledger.height", "ledger.address", "nodes.certificate");
         for (ClusterMembership.Node node : nodes) {
             Optional<Peer> peer = Optional.ofNullable(peers.get(node.id()));
             Code fingerprint = new Code(node.fingerprint().substring(0, 16) + "…");

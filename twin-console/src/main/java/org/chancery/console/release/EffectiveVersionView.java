@@ -20,7 +20,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
@@ -145,7 +144,7 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
         proof.successor()
                 .ifPresent(next ->
                         details.addItem(t("in-force.replaced"), formatter.receiptLink(Optional.of(next.index()))));
-        DataTable files = new DataTable(t("in-force.files"), List.of(t("in-force.file"), t("models.hash")));
+        DataTable files = DataTable.translated("in-force.files", "in-force.file", "models.hash");
         proof.files().forEach((name, hash) -> files.addRow(new Code(name), new Code(hash)));
         String key = period.version().service();
         Paragraph downloads = new Paragraph(
@@ -171,9 +170,7 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
     }
 
     private DataTable periodTable(String service) {
-        DataTable rows = new DataTable(
-                t("models.versions"),
-                List.of(t("models.version"), t("in-force.from"), t("in-force.until"), t("enact.ground")));
+        DataTable rows = DataTable.translated("models.versions", "models.version", "in-force.from", "in-force.until", "enact.ground");
         for (Period period : context.workbench().releases().periods(service)) {
             rows.addRow(
                     new Anchor(

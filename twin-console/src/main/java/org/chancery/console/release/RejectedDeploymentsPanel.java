@@ -5,7 +5,6 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
-import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
@@ -24,11 +23,7 @@ class RejectedDeploymentsPanel extends Section {
             return;
         }
         ReleaseFormatter formatter = new ReleaseFormatter(context, getLocale());
-        DataTable rows = new DataTable(
-                getTranslation("attempts.title"),
-                Stream.of("enact.when", "enact.who", "attempts.way", "enact.receipt")
-                        .map(this::getTranslation)
-                        .toList());
+        DataTable rows = DataTable.translated("attempts.title", "enact.when", "enact.who", "attempts.way", "enact.receipt");
         for (DeniedAttempt attempt : attempts) {
             rows.addRow(
                             new Span(context.time().dateTimeWithSeconds(attempt.at(), getLocale())),

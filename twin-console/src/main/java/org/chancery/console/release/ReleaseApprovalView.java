@@ -125,9 +125,7 @@ public class ReleaseApprovalView extends AbstractDraftView {
 
     private DataTable historyTable() {
         ReleaseFormatter formatter = new ReleaseFormatter(context, getLocale());
-        DataTable rows = new DataTable(
-                t("enact.history"),
-                List.of(t("enact.when"), t("enact.what"), t("enact.who"), t("enact.revision"), t("enact.receipt")));
+        DataTable rows = DataTable.translated("enact.history", "enact.when", "enact.what", "enact.who", "enact.revision", "enact.receipt");
         for (Release release : viewState.releases()) {
             for (Step step : release.steps().reversed()) {
                 Div what = new Div(text(t("enact.step." + step.state())));

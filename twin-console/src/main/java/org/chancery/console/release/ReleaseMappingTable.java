@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.workbench.DraftSession;
@@ -86,11 +85,7 @@ class ReleaseMappingTable extends Div {
     }
 
     private DataTable table(List<Mapping> mappings) {
-        DataTable rows = new DataTable(
-                getTranslation("enact.mapping"),
-                Stream.of("migration.current-step", "enact.mapping.cases", "migration.becomes", "migration.check")
-                        .map(this::getTranslation)
-                        .toList());
+        DataTable rows = DataTable.translated("enact.mapping", "migration.current-step", "enact.mapping.cases", "migration.becomes", "migration.check");
         mappings.forEach(mapping -> rows.addRow(
                 new Span(name(before, mapping.element())),
                 new Span(getTranslation("batch.number", mapping.cases())),

@@ -43,14 +43,7 @@ class ActiveSessionsPanel extends Section {
 
     private void refresh() {
         list.removeAll();
-        DataTable rows = new DataTable(
-                getTranslation("sessions.title"),
-                List.of(
-                        getTranslation("sessions.began"),
-                        getTranslation("sessions.active"),
-                        getTranslation("logins.way"),
-                        getTranslation("logins.network"),
-                        getTranslation("sessions.which")));
+        DataTable rows = DataTable.translated("sessions.title", "sessions.began", "sessions.active", "logins.way", "logins.network", "sessions.which");
         List<ActiveLogin> all = registry.findByUser(person);
         for (ActiveLogin session : all) {
             rows.addRow(

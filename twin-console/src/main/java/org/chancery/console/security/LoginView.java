@@ -171,9 +171,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         section.addClassName("demo");
         Paragraph instructions = new Paragraph(t("login.demo.text") + " ");
         instructions.add(new Code(DemoAccounts.PASSWORD));
-        DataTable rows = new DataTable(
-                t("login.demo.caption"),
-                List.of(t("login.demo.username"), t("login.demo.person"), t("login.demo.duty")));
+        DataTable rows = DataTable.translated("login.demo.caption", "login.demo.username", "login.demo.person", "login.demo.duty");
         for (DemoAccounts.DemoUser person : DemoAccounts.ALL) {
             rows.addRow(
                     new Code(person.username()),

@@ -72,13 +72,7 @@ class PasskeyPanel extends Section {
     }
 
     private DataTable table(List<Passkey> registered) {
-        DataTable rows = new DataTable(
-                getTranslation("passkeys.title"),
-                List.of(
-                        getTranslation("passkeys.name"),
-                        getTranslation("passkeys.added"),
-                        getTranslation("passkeys.used"),
-                        getTranslation("sessions.which")));
+        DataTable rows = DataTable.translated("passkeys.title", "passkeys.name", "passkeys.added", "passkeys.used", "sessions.which");
         for (Passkey passkey : registered) {
             NativeButton remove = new NativeButton(getTranslation("passkeys.remove"), click -> remove(passkey));
             remove.addClassName("action");

@@ -7,7 +7,6 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
-import java.util.List;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.ErrorMessages;
@@ -29,14 +28,7 @@ public class ShardsView extends AbstractConsoleView {
         addClassName("wide");
         Paragraph lead = new Paragraph(t("shards.lead"));
         lead.addClassName("lead");
-        rows = new DataTable(
-                t("shards.title"),
-                List.of(
-                        t("shard.title"),
-                        t("shard.jurisdictions"),
-                        t("peer.LEADER"),
-                        t("shard.state"),
-                        t("ledger.height")));
+        rows = DataTable.translated("shards.title", "shard.title", "shard.jurisdictions", "peer.LEADER", "shard.state", "ledger.height");
         add(new H1(t("shards.title")), lead, rows, new ShardForm(shards, errors));
         refresh();
         live.subscribe(this, this::refresh);

@@ -1,5 +1,8 @@
 package org.chancery.console.shell;
 
+import java.util.stream.Stream;
+import com.vaadin.flow.component.UI;
+import java.util.function.UnaryOperator;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeTable;
@@ -30,6 +33,14 @@ public class DataTable extends Div {
         body = table.addBody();
         add(table);
     }
+
+    /** Creates a table whose caption and column headers are translated from these message keys. */
+    public static DataTable translated(String captionKey, String... columnKeys) {
+        UnaryOperator<String> translate = UI.getCurrent()::getTranslation;
+        return new DataTable(
+                translate.apply(captionKey), Stream.of(columnKeys).map(translate).toList());
+    }
+
 
     public NativeTableRow addRow(Component... cells) {
         NativeTableRow row = body.addRow();

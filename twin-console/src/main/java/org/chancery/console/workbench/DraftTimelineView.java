@@ -81,9 +81,7 @@ public class DraftTimelineView extends AbstractDraftView {
     }
 
     private DataTable revisionTable(DraftSession draft, List<Revision> revisions) {
-        DataTable rows = new DataTable(
-                t("workbench.tab.timeline"),
-                List.of(t("timeline.revision"), t("timeline.saved"), t("timeline.what"), t("act.column")));
+        DataTable rows = DataTable.translated("workbench.tab.timeline", "timeline.revision", "timeline.saved", "timeline.what", "act.column");
         for (Revision revision : revisions) {
             Span name = new Span(revision.name());
             name.addClassName("revision-name");

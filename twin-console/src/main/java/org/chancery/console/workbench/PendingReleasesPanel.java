@@ -7,7 +7,6 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
-import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.DataTable;
@@ -60,16 +59,7 @@ public class PendingReleasesPanel extends Section {
 
     private DataTable table(List<Release> pending) {
         ReleaseFormatter formatter = new ReleaseFormatter(context, getLocale());
-        DataTable rows = new DataTable(
-                getTranslation("enact.pending"),
-                Stream.of(
-                                "workbench.draft",
-                                "workbench.service",
-                                "workbench.status",
-                                "enact.effective",
-                                "enact.proposer")
-                        .map(this::getTranslation)
-                        .toList());
+        DataTable rows = DataTable.translated("enact.pending", "workbench.draft", "workbench.service", "workbench.status", "enact.effective", "enact.proposer");
         for (Release one : pending) {
             rows.addRow(
                     new Anchor(DraftTab.APPROVAL.url(one.draft()), one.title()),

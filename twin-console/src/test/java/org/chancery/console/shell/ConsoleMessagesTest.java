@@ -47,7 +47,7 @@ class ConsoleMessagesTest {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (Path file :
                     files.filter(path -> path.toString().endsWith(".java")).toList()) {
-                Matcher keys = KEY.matcher(Files.readString(file));
+                Matcher keys = KEY.matcher(expandTableKeys(Files.readString(file)));
                 while (keys.find()) {
                     if (!texts.containsKey(keys.group(1))) {
                         missing.add(keys.group(1) + " in " + file.getFileName());
@@ -90,6 +90,14 @@ class ConsoleMessagesTest {
     private static List<String> keys(String prefix, Object[] values) {
         return Stream.of(values).map(value -> prefix + value).toList();
     }
+
+    /** Rewrites each argument of {@link DataTable#translated} as a call that {@link #KEY} matches. */
+    private static String expandTableKeys(String source) {
+        return Pattern.compile("DataTable\\.translated\\(([^)]*)\\)")
+                .matcher(source)
+                .replaceAll(call -> call.group(1).replaceAll("\"[^\"]*\"", " t($0)"));
+    }
+
 
     private static Set<String> parameters(String text) {
         Set<String> found = new TreeSet<>();
