@@ -92,7 +92,7 @@ public final class BulkTaskOperation {
                 && !from.equals(actor.personId())
                 && !row.onBehalfOf().equals(task.assignee());
         boolean canOverride =
-                action != Action.CLAIM && (actor.hasAnyRole(Role.SUPERVISOR, Role.ADMINISTRATOR));
+                action != Action.CLAIM && actor.hasAnyRole(Role.SUPERVISOR, Role.ADMINISTRATOR);
         if (from.equals(to)) {
             unchanged++;
         } else if (heldByOther && !canOverride) {

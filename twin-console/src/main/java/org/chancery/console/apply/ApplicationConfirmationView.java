@@ -1,5 +1,6 @@
 package org.chancery.console.apply;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -43,10 +44,8 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
         CaseService.Summary summary = view.summary();
         removeAll();
         Paragraph caption = new Paragraph(t("applied.number"));
-        Span value = new Span(number);
-        value.addClassName("case-number");
-        Div panel = new Div(new H1(t("applied.title")), caption, value);
-        panel.addClassName("confirmation");
+        Span value = Widgets.styled(new Span(number), "case-number");
+        Div panel = Widgets.box("confirmation", new H1(t("applied.title")), caption, value);
         panel.getElement().setAttribute("role", "status");
         add(panel, new H2(t("applied.next")));
         summary.promised()
@@ -77,8 +76,6 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
     }
 
     private static Paragraph paragraph(String style, String text) {
-        Paragraph paragraph = new Paragraph(text);
-        paragraph.addClassName(style);
-        return paragraph;
+        return Widgets.styled(new Paragraph(text), style);
     }
 }

@@ -1,8 +1,8 @@
 package org.chancery.console.apply;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.H1;
-import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.BeforeEvent;
 import com.vaadin.flow.router.HasUrlParameter;
 import com.vaadin.flow.router.NotFoundException;
@@ -47,11 +47,8 @@ public class ApplicationFormView extends AbstractConsoleView implements HasUrlPa
         String title = ModelTextCache.localize(service.titles(), getLocale());
         setPageTitle(title);
         removeAll();
-        RouterLink back = new RouterLink(t("apply.back"), ServiceCatalogueView.class);
-        back.addClassName("back");
-        Paragraph lead = new Paragraph(t("apply.lead"));
-        lead.addClassName("hint");
-        add(back, new H1(title), lead);
+        RouterLink back = Widgets.styled(new RouterLink(t("apply.back"), ServiceCatalogueView.class), "back");
+        add(back, new H1(title), Widgets.hint(t("apply.lead")));
         form = new FormPanel(
                         errors,
                         engine.models().form(service.definitionId(), service.startForm()),

@@ -1,5 +1,6 @@
 package org.chancery.console.apply;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
@@ -21,16 +22,13 @@ public class ServiceCatalogueView extends AbstractConsoleView {
 
     public ServiceCatalogueView(Engine engine) {
         super("services.title");
-        Paragraph lead = new Paragraph(t("services.lead"));
-        lead.addClassName("lead");
-        add(new H1(t("services.title")), lead);
+        add(new H1(t("services.title")), Widgets.lead(t("services.lead")));
         List<ModelService.Service> services = engine.models().services();
         if (services.isEmpty()) {
             add(new Paragraph(t("services.none")));
             return;
         }
-        UnorderedList list = new UnorderedList();
-        list.addClassName("services");
+        UnorderedList list = Widgets.styled(new UnorderedList(), "services");
         services.forEach(service -> list.add(item(service)));
         add(list);
     }

@@ -1,5 +1,7 @@
 package org.chancery.console.audit;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
@@ -58,10 +60,8 @@ public class AuditView extends AbstractConsoleView implements BeforeEnterObserve
         this.shards = shards;
         this.live = live;
         addClassName("wide");
-        Paragraph lead = new Paragraph(t("audit.lead"));
-        lead.addClassName("lead");
-        run = new NativeButton(t("audit.run"), click -> start());
-        run.addClassNames("action", "primary");
+        Paragraph lead = Widgets.lead(t("audit.lead"));
+        run = new ActionButton(t("audit.run"), this::start).primary();
         result.addClassName("audit-result");
         add(new H1(t("audit.title")), lead, choice, run, result, integrity);
     }

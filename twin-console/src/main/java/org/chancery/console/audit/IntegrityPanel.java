@@ -1,9 +1,9 @@
 package org.chancery.console.audit;
 
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.List;
@@ -101,9 +101,7 @@ class IntegrityPanel extends Section {
     private Div restoreForm() {
         LabelledField field = LabelledField.reasonInput(
                 "restore-ground", t("audit.restore.ground"), t("audit.restore.hint"), reason, text -> reason = text);
-        NativeButton restore = new NativeButton(t("audit.restore"), click -> restore());
-        restore.addClassNames("action", "primary");
-        return new Div(field, restore);
+        return new Div(field, new ActionButton(t("audit.restore"), this::restore).primary());
     }
 
     private void restore() {

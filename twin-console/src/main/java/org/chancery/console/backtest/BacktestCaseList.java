@@ -1,5 +1,6 @@
 package org.chancery.console.backtest;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -52,9 +53,7 @@ class BacktestCaseList extends Section {
         }
         List<CaseResult> shown = all.stream().filter(query::matches).toList();
         if (shown.isEmpty()) {
-            Paragraph none = new Paragraph(getTranslation("backtest.cases.none"));
-            none.addClassName("empty");
-            add(none);
+            add(Widgets.styled(new Paragraph(getTranslation("backtest.cases.none")), "empty"));
             return;
         }
         int page = Math.min(query.page(), Math.ceilDiv(shown.size(), PAGE_SIZE));
@@ -65,8 +64,7 @@ class BacktestCaseList extends Section {
                         .toList());
         int until = Math.min(page * PAGE_SIZE, shown.size());
         for (CaseResult one : shown.subList((page - 1) * PAGE_SIZE, until)) {
-            Span number = new Span(one.number());
-            number.addClassName("case-number");
+            Span number = Widgets.styled(new Span(one.number()), "case-number");
             Div submitted = new Div(context.time().longDate(one.submitted(), getLocale()));
             if (one.open()) {
                 submitted.add(new Div(getTranslation("backtest.still-open")));
@@ -84,8 +82,7 @@ class BacktestCaseList extends Section {
     }
 
     private Div filterLinks(Result result, List<CaseResult> all, String filter) {
-        Div choices = new Div(filterLink("", getTranslation("backtest.cases.all"), filter));
-        choices.addClassName("backtest-choices");
+        Div choices = Widgets.box("backtest-choices", filterLink("", getTranslation("backtest.cases.all"), filter));
         all.stream()
                 .map(CaseResult::verdict)
                 .distinct()
@@ -124,8 +121,7 @@ class BacktestCaseList extends Section {
     }
 
     private Div footer(Run run, String filter, int page, int until, int all) {
-        Div footer = new Div(new Span(getTranslation("backtest.page", (page - 1) * PAGE_SIZE + 1, until, all)));
-        footer.addClassName("backtest-foot");
+        Div footer = Widgets.box("backtest-foot", new Span(getTranslation("backtest.page", (page - 1) * PAGE_SIZE + 1, until, all)));
         if (page > 1) {
             footer.add(new Anchor(
                     BacktestCaseQuery.url(draft, filter, page - 1), getTranslation("backtest.page.previous")));
@@ -134,10 +130,7 @@ class BacktestCaseList extends Section {
             footer.add(
                     new Anchor(BacktestCaseQuery.url(draft, filter, page + 1), getTranslation("backtest.page.next")));
         }
-        Anchor csv = new Anchor("exports/backtest.csv?run=" + run.id(), getTranslation("backtest.csv"));
-        csv.getElement().setAttribute("download", true);
-        csv.setRouterIgnore(true);
-        footer.add(csv);
+        footer.add(Widgets.downloadLink("exports/backtest.csv?run=" + run.id(), getTranslation("backtest.csv")));
         return footer;
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.console.backtest;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeLabel;
@@ -56,9 +57,7 @@ class BacktestOptionsForm extends Div {
         choice.setId("backtest-" + name);
         NativeLabel label = new NativeLabel(getTranslation("backtest." + name));
         label.setFor(choice);
-        Div field = new Div(label, choice);
-        field.addClassName("ground-field");
-        return field;
+        return Widgets.box("ground-field", label, choice);
     }
 
     void setStartEnabled(boolean enabled) {

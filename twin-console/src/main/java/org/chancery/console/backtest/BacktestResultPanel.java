@@ -1,5 +1,6 @@
 package org.chancery.console.backtest;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -34,18 +35,16 @@ class BacktestResultPanel extends Div {
                 context.time(),
                 getLocale());
         BacktestSummaryPanel summary = new BacktestSummaryPanel(result.summary(), run.result());
-        Paragraph when = new Paragraph(getTranslation(
+        Paragraph when = Widgets.muted(getTranslation(
                 "backtest.ran",
                 run.baseline().version(),
                 context.personName(run.by(), getLocale()),
                 context.time().dateTime(run.started(), getLocale())));
-        when.addClassName("muted");
         add(summary, when);
         if (!result.skippedShards().isEmpty()) {
             add(MessageBanner.problem(getTranslation("backtest.shards"), getTranslation("backtest.shards.text", String.join(", ", result.skippedShards()))));
         }
-        Div counts = new Div();
-        counts.addClassName("backtest-counts");
+        Div counts = Widgets.box("backtest-counts");
         Div uncertainties = new Div();
         addCountTable(
                 counts,

@@ -1,5 +1,6 @@
 package org.chancery.console.backtest;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import java.time.Duration;
@@ -20,8 +21,7 @@ public class BacktestSummaryPanel extends Div {
     /** @param fullResult if present, adds the number of changed outcomes and the median change in duration */
     BacktestSummaryPanel(Summary summary, Optional<BacktestService.Result> fullResult) {
         addClassName("backtest-summary");
-        Paragraph headline = new Paragraph(headline(summary, fullResult));
-        headline.addClassName("backtest-headline");
+        Paragraph headline = Widgets.styled(new Paragraph(headline(summary, fullResult)), "backtest-headline");
         int otherChanges = summary.changed() - summary.better() - summary.worse();
         MetricTiles tiles = new MetricTiles();
         addTile(tiles, "within", Verdict.BETTER, summary.better());

@@ -1,5 +1,7 @@
 package org.chancery.console.backtest;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
@@ -41,13 +43,11 @@ public class BacktestView extends AbstractDraftView {
     public BacktestView(WorkbenchContext context, Clock clock) {
         super(DraftTab.BACKTEST, context);
         this.clock = clock;
-        Paragraph lead = new Paragraph(t("backtest.lead"));
-        lead.addClassName("backtest-lead");
+        Paragraph lead = Widgets.styled(new Paragraph(t("backtest.lead")), "backtest-lead");
         Div method = new Div();
         Stream.of("taken", "verdicts", "assumed", "which", "limits")
                 .forEach(part -> method.add(new Paragraph(t("backtest.method." + part))));
-        NativeDetails details = new NativeDetails(t("backtest.method"), method);
-        details.addClassName("backtest-method");
+        NativeDetails details = Widgets.styled(new NativeDetails(t("backtest.method"), method), "backtest-method");
         page.addClassName("backtest");
         page.add(lead, form, results, details);
     }
@@ -81,9 +81,7 @@ public class BacktestView extends AbstractDraftView {
         form.setStartEnabled(
                 last.filter(run -> run.state() == BacktestService.State.RUNNING).isEmpty());
         if (last.isEmpty()) {
-            Paragraph none = new Paragraph(t("backtest.none"));
-            none.addClassName("empty");
-            results.add(none);
+            results.add(Widgets.styled(new Paragraph(t("backtest.none")), "empty"));
             return;
         }
         Run run = last.get();
@@ -109,12 +107,9 @@ public class BacktestView extends AbstractDraftView {
     private void showProgress(Run run, boolean moveFocus) {
         Element bar = new Element("progress").setAttribute("aria-label", t("backtest.progress"));
         Span label = new Span();
-        NativeButton cancel = new NativeButton(
-                t("backtest.cancel"), click -> tryExecute(() -> backtests().cancel(draft.actor(), run.id())));
-        cancel.addClassName("action");
+        NativeButton cancel = new ActionButton(t("backtest.cancel"), () -> tryExecute(() -> backtests().cancel(draft.actor(), run.id())));
         cancel.setId("backtest-cancel");
-        Div progress = new Div();
-        progress.addClassName("backtest-progress");
+        Div progress = Widgets.box("backtest-progress");
         progress.getElement().appendChild(bar);
         progress.add(label, cancel);
         results.add(progress);

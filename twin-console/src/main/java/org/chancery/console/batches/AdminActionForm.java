@@ -1,5 +1,7 @@
 package org.chancery.console.batches;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -44,11 +46,10 @@ public class AdminActionForm extends Section {
         heading.setId("act-title");
         heading.getElement().setAttribute("tabindex", "-1");
         getElement().setAttribute("aria-labelledby", "act-title");
-        NativeButton submit = ProcessAdminContext.actionButton(title, () -> submit(action));
-        submit.addClassName("primary");
+        NativeButton submit = new ActionButton(title, () -> submit(action)).primary();
         body.add(content);
-        Div buttons = new Div(submit, ProcessAdminContext.actionButton(getTranslation("act.leave"), this::close));
-        add(heading, body, reason, confirmationArea, problem, ProcessAdminContext.styled(buttons, "links"));
+        Div buttons = new Div(submit, new ActionButton(getTranslation("act.leave"), this::close));
+        add(heading, body, reason, confirmationArea, problem, Widgets.styled(buttons, "links"));
     }
 
     /** Requires the user to type this word; for irreversible actions. */

@@ -1,11 +1,11 @@
 package org.chancery.console.batches;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Pre;
-import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.QueryParameters;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,15 +55,14 @@ public record BatchLauncher(ProcessAdminContext context, Div container) {
         KeyValueList details = new BatchRequestDetails(context, dryRun.request(), service, locale)
                 .addItem(
                         t("dry-run.count"),
-                        ProcessAdminContext.styled(
-                                new Span(t("batch.number", dryRun.items().size())), "dry-count"));
+                        Widgets.span("dry-count", t("batch.number", dryRun.items().size())));
         if (dryRun.remaining() > 0) {
             details.addItem(t("dry-run.left"), t("batch.number", dryRun.remaining()));
         }
         String numbers = dryRun.items().stream()
                 .map(item -> item.caseNumber().isEmpty() ? item.id() : item.caseNumber())
                 .collect(Collectors.joining("\n"));
-        Pre list = ProcessAdminContext.styled(new Pre(numbers), "long-list");
+        Pre list = Widgets.styled(new Pre(numbers), "long-list");
         list.getElement().setAttribute("tabindex", "0");
         // one id per form, so that submitting twice creates one batch
         String id = UUID.randomUUID().toString();

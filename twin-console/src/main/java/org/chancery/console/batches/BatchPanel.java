@@ -1,5 +1,7 @@
 package org.chancery.console.batches;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -31,10 +33,10 @@ class BatchPanel extends Div {
 
     private final transient ProcessAdminContext context;
     private final String id;
-    private final Paragraph state = ProcessAdminContext.styled(new Paragraph(), "batch-state");
+    private final Paragraph state = Widgets.styled(new Paragraph(), "batch-state");
     private final BatchProgressBar progress = new BatchProgressBar();
-    private final Div buttons = ProcessAdminContext.styled(new Div(), "links", "acts");
-    private final Div next = ProcessAdminContext.styled(new Div(), "links", "acts");
+    private final Div buttons = Widgets.styled(new Div(), "links", "acts");
+    private final Div next = Widgets.styled(new Div(), "links", "acts");
     private final Div formArea = new Div();
     private final Div failed = new Div();
     private transient List<BatchControl> offered = List.of();
@@ -72,7 +74,7 @@ class BatchPanel extends Div {
         if (!possible.equals(offered)) {
             offered = possible;
             buttons.removeAll();
-            possible.forEach(control -> buttons.add(ProcessAdminContext.actionButton(
+            possible.forEach(control -> buttons.add(new ActionButton(
                     getTranslation("batch.steer." + control), () -> openControlForm(batch, control))));
         }
         if (!failures.equals(listed)) {
@@ -107,7 +109,7 @@ class BatchPanel extends Div {
 
     private void addFollowUp(String key, Batch after, Request request, Optional<Reason> reason) {
         if (canStart(request.act())) {
-            next.add(ProcessAdminContext.actionButton(
+            next.add(new ActionButton(
                     getTranslation(key),
                     () -> new BatchLauncher(context, formArea)
                             .open(
@@ -155,7 +157,7 @@ class BatchPanel extends Div {
     private static Component link(String number) {
         return number.isEmpty() || canStart(BatchAction.RETRY)
                 ? ProcessAdminContext.caseLink(number)
-                : ProcessAdminContext.styled(new Anchor("case/" + number, number), "case-number");
+                : Widgets.styled(new Anchor("case/" + number, number), "case-number");
     }
 
     private String failureMessage(Failure failure, Optional<String> definition) {

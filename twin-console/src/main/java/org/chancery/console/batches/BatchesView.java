@@ -1,9 +1,9 @@
 package org.chancery.console.batches;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
-import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.Route;
@@ -58,7 +58,7 @@ public class BatchesView extends AbstractConsoleView implements BeforeEnterObser
                 .findBatch(CurrentUser.actor(), id)
                 .orElseThrow(() -> new EngineException.NotFound("batch", id));
         header.add(
-                ProcessAdminContext.styled(new Anchor("batches", t("batches.title")), "back"),
+                Widgets.styled(new Anchor("batches", t("batches.title")), "back"),
                 new H1(t("batch.order." + batch.request().act(), batch.total())));
         BatchPanel panel = new BatchPanel(context, batch);
         content.add(panel);
@@ -66,8 +66,8 @@ public class BatchesView extends AbstractConsoleView implements BeforeEnterObser
     }
 
     private void showAll() {
-        header.add(new H1(t("batches.title")), ProcessAdminContext.styled(new Paragraph(t("batches.lead")), "lead"));
-        content.add(ProcessAdminContext.styled(new Div(new Paragraph(t("batches.none"))), "empty"));
+        header.add(new H1(t("batches.title")), Widgets.lead(t("batches.lead")));
+        content.add(Widgets.emptyState(t("batches.none")));
         rendered = List.of();
         refresh = this::refreshList;
         refreshList();
@@ -97,9 +97,9 @@ public class BatchesView extends AbstractConsoleView implements BeforeEnterObser
                     text(services.computeIfAbsent(batch.service(), key -> context.serviceTitle(key, getLocale()))),
                     new Div(
                             new Div(context.personName(batch.by(), this)),
-                            ProcessAdminContext.styled(
+                            Widgets.styled(
                                     text(context.time().dateTime(batch.at(), getLocale())), "muted")),
-                    ProcessAdminContext.styled(text(t("batch.state." + batch.state())), "tag"),
+                    Widgets.styled(text(t("batch.state." + batch.state())), "tag"),
                     bars.get(batch.id()));
         }
         content.removeAll();

@@ -1,9 +1,9 @@
 package org.chancery.console.batches;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.QueryParameters;
 import java.util.Locale;
@@ -58,23 +58,10 @@ public record ProcessAdminContext(
         if (caseNumber.isEmpty()) {
             return new Span("–");
         }
-        Anchor link = new Anchor(url("intervene", "case", caseNumber), caseNumber);
-        link.addClassName("case-number");
-        return link;
+        return Widgets.styled(new Anchor(url("intervene", "case", caseNumber), caseNumber), "case-number");
     }
 
     public static String url(String path, String parameter, String value) {
         return path + "?" + QueryParameters.of(parameter, value).getQueryString();
-    }
-
-    public static NativeButton actionButton(String text, Runnable action) {
-        NativeButton button = new NativeButton(text, click -> action.run());
-        button.addClassName("action");
-        return button;
-    }
-
-    public static <T extends Component> T styled(T component, String... names) {
-        component.addClassNames(names);
-        return component;
     }
 }

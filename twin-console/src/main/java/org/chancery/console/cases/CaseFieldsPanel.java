@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Paragraph;
@@ -53,8 +54,6 @@ public class CaseFieldsPanel extends Section {
     }
 
     private Span muted(String key) {
-        Span span = new Span(getTranslation(key));
-        span.addClassName("muted");
-        return span;
+        return Widgets.span("muted", getTranslation(key));
     }
 }

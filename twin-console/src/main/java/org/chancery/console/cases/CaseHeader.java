@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -24,8 +25,7 @@ class CaseHeader extends Div {
 
     void show(CaseService.Summary summary) {
         removeAll();
-        Paragraph caption = new Paragraph(summary.number());
-        caption.addClassNames("caption", "case-number");
+        Paragraph caption = Widgets.styled(new Paragraph(summary.number()), "caption", "case-number");
         H1 title = new H1(summary.title().isEmpty() ? summary.number() : summary.title());
         KeyValueList dates = new KeyValueList().addItem(getTranslation("case.status"), new CaseStatusTag(summary));
         dates.addClassName("across");

@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -74,12 +75,9 @@ class CaseHistoryList extends Div {
 
     private ListItem item(long leaf, List<CaseService.Step> leafSteps) {
         CaseService.Step first = leafSteps.get(0);
-        Span at = new Span(time.dateTimeWithSeconds(first.at(), getLocale()));
-        at.addClassName("trail-time");
-        Span actor = new Span(actorName(first));
-        actor.addClassName("trail-who");
-        Div line = new Div(at, actor);
-        line.addClassName("trail-line");
+        Span at = Widgets.span("trail-time", time.dateTimeWithSeconds(first.at(), getLocale()));
+        Span actor = Widgets.styled(new Span(actorName(first)), "trail-who");
+        Div line = Widgets.box("trail-line", at, actor);
         UnorderedList plain = new UnorderedList();
         UnorderedList technical = new UnorderedList();
         int decisions = 0;
@@ -102,14 +100,10 @@ class CaseHistoryList extends Div {
             plain.addClassName("trail-steps");
             item.add(plain);
         }
-        Anchor receipt = new Anchor("receipts/" + number + "/" + leaf, getTranslation("trail.receipt"));
-        receipt.getElement().setAttribute("download", true);
-        receipt.setRouterIgnore(true);
+        Anchor receipt = Widgets.downloadLink("receipts/" + number + "/" + leaf, getTranslation("trail.receipt"));
         receipt.setAriaLabel(getTranslation("trail.receipt.of", String.valueOf(leaf)));
         Span leafLabel = new Span(getTranslation("trail.leaf", String.valueOf(leaf)));
-        Div footer = new Div(leafLabel, receipt, pastStateLink(leaf));
-        footer.addClassName("trail-foot");
-        item.add(footer);
+        item.add(Widgets.box("trail-foot", leafLabel, receipt, pastStateLink(leaf)));
         if (leaf == selectedLeaf) {
             item.getElement().setAttribute("aria-current", "true");
         }
@@ -123,13 +117,8 @@ class CaseHistoryList extends Div {
 
     private Div counterpartLinks(CounterpartRecord other) {
         String entry = String.valueOf(other.entry());
-        Anchor receipt = new Anchor(other.receiptUrl(), getTranslation("trail.other.receipt"));
-        receipt.getElement().setAttribute("download", other.shard() + "-" + entry + ".receipt");
-        receipt.setRouterIgnore(true);
-        Div links =
-                new Div(new Anchor(other.ledgerUrl(), getTranslation("trail.other", entry, other.shard())), receipt);
-        links.addClassName("links");
-        return links;
+        Anchor receipt = Widgets.downloadLink(other.receiptUrl(), other.shard() + "-" + entry + ".receipt", getTranslation("trail.other.receipt"));
+        return Widgets.box("links", new Anchor(other.ledgerUrl(), getTranslation("trail.other", entry, other.shard())), receipt);
     }
 
     /** Links to the case's state after this entry, unless that state is already displayed. */

@@ -1,5 +1,7 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Key;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
@@ -50,10 +52,8 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
         search.setLabel(t("cases.search"));
         search.setClearButtonVisible(true);
         search.addKeyPressListener(Key.ENTER, pressed -> navigate(search.getValue(), 0));
-        NativeButton go = new NativeButton(t("cases.search.go"), click -> navigate(search.getValue(), 0));
-        go.addClassName("action");
-        Div bar = new Div(search, go);
-        bar.addClassName("search-bar");
+        NativeButton go = new ActionButton(t("cases.search.go"), () -> navigate(search.getValue(), 0));
+        Div bar = Widgets.box("search-bar", search, go);
         bar.getElement().setAttribute("data-key", "search");
         bar.getElement().setAttribute("role", "search");
         add(new H1(t(applicant ? "cases.mine" : "cases.title")), bar, new UnavailableShardsBanner(shards, live), list);
@@ -104,9 +104,7 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
     private Div emptyState() {
         Div empty = new Div(new Paragraph(t(query.isBlank() ? "cases.none" : "cases.notfound", query)));
         if (query.isBlank() && applicant) {
-            Anchor apply = new Anchor("apply", t("cases.apply"));
-            apply.addClassNames("action", "primary");
-            empty.add(apply);
+            empty.add(Widgets.styled(new Anchor("apply", t("cases.apply")), "action", "primary"));
         }
         empty.addClassName("empty");
         return empty;
@@ -126,8 +124,7 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
     }
 
     private Div pager(boolean more) {
-        Div pager = new Div();
-        pager.addClassName("pager");
+        Div pager = Widgets.box("pager");
         if (page > 0) {
             pager.add(link("pager.previous", page - 1));
         }

@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -35,8 +36,7 @@ class CaseStatusPanel extends Div {
         removeAll();
         add(new H2(getTranslation(current ? "case.where" : "case.past.where")));
         Locale locale = getLocale();
-        UnorderedList activeSteps = new UnorderedList();
-        activeSteps.addClassName("tokens");
+        UnorderedList activeSteps = Widgets.styled(new UnorderedList(), "tokens");
         for (String token : view.tokens()) {
             if (!elements.isPassive(token)) {
                 activeSteps.add(new ListItem(texts.elementName(view.definitionId(), token, "", locale)));

@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -113,14 +114,11 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         this.evidence = evidencePanels.panel(H2::new);
         this.erasurePanel = new ApplicantErasurePanel(engine, errors, erasures);
         addClassNames("wide", "case-page");
-        RouterLink back = new RouterLink(t("case.back"), CaseListView.class);
-        back.addClassName("back");
+        RouterLink back = Widgets.styled(new RouterLink(t("case.back"), CaseListView.class), "back");
         historyBanner.addClassName("case-past");
         documents.addClassName("case-papers");
-        Div where = new Div(diagram, status);
-        where.addClassName("where");
-        Div below = new Div(fields, history);
-        below.addClassName("below");
+        Div where = Widgets.box("where", diagram, status);
+        Div below = Widgets.box("below", fields, history);
         add(back, historyBanner, header, clock);
         modulePanels.forEach(panel -> getElement().appendChild(panel.getElement()));
         add(where, evidence, certificationSection, documents, below, erasurePanel);
@@ -248,11 +246,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
     }
 
     private Paragraph proofPageLink() {
-        Anchor page = new Anchor("receipts/" + number, t("case.page"));
-        page.getElement().setAttribute("download", true);
-        page.setRouterIgnore(true);
-        Paragraph link = new Paragraph(page, new Span(t("case.page.hint")));
-        link.addClassName("case-proof");
-        return link;
+        Anchor page = Widgets.downloadLink("receipts/" + number, t("case.page"));
+        return Widgets.styled(new Paragraph(page, new Span(t("case.page.hint"))), "case-proof");
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -126,12 +127,8 @@ class CertificationPanel extends Div {
     }
 
     private Paragraph certificateLink(String number) {
-        Anchor file = new Anchor("receipts/" + number + "/certificate", t("seal.certificate"));
-        file.getElement().setAttribute("download", true);
-        file.setRouterIgnore(true);
-        Paragraph link = new Paragraph(file, new Span(t("seal.certificate.hint")));
-        link.addClassName("case-proof");
-        return link;
+        Anchor file = Widgets.downloadLink("receipts/" + number + "/certificate", t("seal.certificate"));
+        return Widgets.styled(new Paragraph(file, new Span(t("seal.certificate.hint"))), "case-proof");
     }
 
     private String t(String key, Object... parameters) {

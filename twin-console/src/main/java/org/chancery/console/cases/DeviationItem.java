@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
@@ -81,8 +82,7 @@ class DeviationItem extends Div {
         Optional<CaseCertificationService.Proposal> confirmed = finding.proposals().stream()
                 .filter(one -> one.leaf() == confirmation.proposal())
                 .findFirst();
-        Div inset = new Div();
-        inset.addClassName("inset");
+        Div inset = Widgets.box("inset");
         inset.add(new Paragraph(t("finding.recorded", String.valueOf(confirmation.leaf()))));
         confirmed.ifPresent(one -> inset.add(reasonBlock(one)));
         inset.add(
@@ -93,8 +93,7 @@ class DeviationItem extends Div {
     private void showOpen() {
         boolean authorised = CurrentUser.actor().hasAnyRole(Actor.Role.AUDITOR, Actor.Role.ADMINISTRATOR);
         finding.proposals().forEach(proposal -> {
-            Div inset = new Div(reasonBlock(proposal));
-            inset.addClassName("inset");
+            Div inset = Widgets.box("inset", reasonBlock(proposal));
             if (authorised) {
                 boolean own = proposal.by().id().equals(CurrentUser.actor().personId());
                 inset.add(own ? new Paragraph(t("finding.own")) : confirmButton(proposal));
@@ -145,8 +144,7 @@ class DeviationItem extends Div {
     }
 
     private NativeButton button(String key, String style, Runnable action) {
-        NativeButton button = new NativeButton(t(key));
-        button.addClassNames("action", style);
+        NativeButton button = Widgets.styled(new NativeButton(t(key)), "action", style);
         button.addClickListener(click -> {
             feedback.removeAll();
             try {

@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import java.util.Map;
@@ -47,8 +48,7 @@ public record FieldValueFormatter(Map<String, String> texts, Function<String, St
             return;
         }
         for (JsonNode entry : values) {
-            Div line = new Div();
-            line.addClassName("entry-fields");
+            Div line = Widgets.box("entry-fields");
             entry.properties()
                     .forEach(member -> line.add(new Span(messages.apply("list.member")
                             .replace("{0}", texts.getOrDefault("field." + member.getKey(), member.getKey()))

@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
@@ -36,8 +37,7 @@ public class InterventionHistory extends Div {
         DataTable rows = DataTable.translated("intervene.history", "intervene.what", "intervene.who", "intervene.entry");
         for (CaseService.Step step : interventions.reversed()) {
             String leaf = String.valueOf(step.leaf());
-            Span when = new Span(time.dateTimeWithSeconds(step.at(), getLocale()));
-            when.addClassName("muted");
+            Span when = Widgets.span("muted", time.dateTimeWithSeconds(step.at(), getLocale()));
             String who = people.name(step.actor(), getLocale())
                     .orElseGet(() -> getTranslation(people.placeholderKey(step.actor())));
             rows.addRow(

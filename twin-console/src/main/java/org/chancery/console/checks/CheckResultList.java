@@ -1,5 +1,6 @@
 package org.chancery.console.checks;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -79,8 +80,7 @@ public class CheckResultList extends Div {
 
     private ListItem item(Entry entry, BpmnElementNames diagram) {
         Finding finding = entry.finding();
-        Span kind = new Span(getTranslation("edit.mark." + entry.kind()));
-        kind.addClassName("checks-kind");
+        Span kind = Widgets.span("checks-kind", getTranslation("edit.mark." + entry.kind()));
         Div location = new Div(locationLink(finding, diagram));
         if (!displayName(finding.element(), diagram).equals(finding.element())) {
             location.add(new Code(finding.element()));

@@ -1,8 +1,8 @@
 package org.chancery.console.checks;
 
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
@@ -13,7 +13,6 @@ import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelCheckService.Result;
 
 /** Shows the errors that block a draft's release, and its warnings. The checks run in the background. */
 @Route("workbench/checks")
@@ -29,18 +28,16 @@ public class DraftChecksView extends AbstractDraftView {
         Paragraph waiting = new Paragraph(t("edit.findings.checking"));
         waiting.getElement().setAttribute("role", "status");
         Div content = new Div(waiting);
-        BackgroundTask<Result> checks = new BackgroundTask<>(
+        BackgroundTask.run(
                 "checks",
                 () -> context.workbench().checks().check(draft.actor(), draft.files()),
                 result -> content.replace(waiting, new CheckResultList(context, draft, result)),
                 error -> content.replace(waiting, failure(error)));
-        checks.start(UI.getCurrent());
         return content;
     }
 
     private Div failure(EngineException error) {
-        NativeButton retry = new NativeButton(t("checks.again"), click -> tryExecute(this::reload));
-        retry.addClassName("action");
+        NativeButton retry = new ActionButton(t("checks.again"), () -> tryExecute(this::reload));
         return new Div(context.errors().banner(error, getLocale()), retry);
     }
 

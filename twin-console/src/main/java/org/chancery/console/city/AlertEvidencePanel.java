@@ -1,6 +1,6 @@
 package org.chancery.console.city;
 
-import static org.chancery.console.city.CityViewModel.hint;
+import org.chancery.console.shell.Widgets;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Code;
@@ -45,7 +45,7 @@ class AlertEvidencePanel extends Div {
                     MessageBanner.problem(view.t("city.evidence.altered"), view.t("city.evidence.altered.next")));
             return;
         }
-        above.show(heading, hint(view.t(cached.isPresent() ? "city.evidence.about" : "city.evidence.none")));
+        above.show(heading, Widgets.hint(view.t(cached.isPresent() ? "city.evidence.about" : "city.evidence.none")));
         cached.ifPresent(evidence -> show(view, evidence, alert));
     }
 
@@ -100,7 +100,7 @@ class AlertEvidencePanel extends Div {
 
     private static Div lastReading(CityViewModel view, AlertEvidence.Series series) {
         SensorReading reading = series.readings().getLast();
-        return CityViewModel.box(
+        return Widgets.box(
                 "city-pair",
                 view.entityLink(series.device()),
                 CityViewModel.link(
@@ -110,11 +110,11 @@ class AlertEvidencePanel extends Div {
     }
 
     private static Div affectedLinks(CityViewModel view, List<String> ids) {
-        Div links = CityViewModel.box(
+        Div links = Widgets.box(
                 "city-places",
                 ids.stream().limit(MAX_SERIES).map(view::entityLink).toArray(Component[]::new));
         if (ids.size() > MAX_SERIES) {
-            links.add(CityViewModel.span("hint", view.t("city.evidence.more", ids.size() - MAX_SERIES)));
+            links.add(Widgets.span("hint", view.t("city.evidence.more", ids.size() - MAX_SERIES)));
         }
         return links;
     }

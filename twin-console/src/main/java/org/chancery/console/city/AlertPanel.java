@@ -1,6 +1,6 @@
 package org.chancery.console.city;
 
-import static org.chancery.console.city.CityViewModel.hint;
+import org.chancery.console.shell.Widgets;
 
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Div;
@@ -44,7 +44,7 @@ class AlertPanel extends CityDetailPanel {
         evidence.setVisible(found.isPresent());
         if (found.isEmpty()) {
             showHeader(view, view.formatter().type(CityTable.ALERT));
-            details.show(hint(view.t(view.situation().isLive() ? "city.alert.none" : "city.alert.not-then")));
+            details.show(Widgets.hint(view.t(view.situation().isLive() ? "city.alert.none" : "city.alert.not-then")));
             actionBar.setActions(List.of());
             steps.show();
             return Optional.empty();
@@ -53,15 +53,15 @@ class AlertPanel extends CityDetailPanel {
         showHeader(view, view.formatter().rule(alert), district(view, alert.subject()), alert.subject());
         evidence.show(view, context.readModel(), alert);
         details.show(
-                CityViewModel.box(
+                Widgets.box(
                         "city-tags",
                         view.priorityBadge(alert),
-                        CityViewModel.span("tag", view.stateLabel(alert)),
+                        Widgets.span("tag", view.stateLabel(alert)),
                         view.attentionBadge(alert)),
                 view.situation()
                         .attentionRequest(alert)
                         .filter(cause -> !cause.reason().isEmpty())
-                        .map(cause -> CityViewModel.box("inset", new Text(cause.reason())))
+                        .map(cause -> Widgets.box("inset", new Text(cause.reason())))
                         .orElseGet(Div::new),
                 details(view, alert));
         actionBar.setActions(
@@ -112,14 +112,14 @@ class AlertPanel extends CityDetailPanel {
     }
 
     private static Div step(CityViewModel view, AlertService.HistoryEntry step) {
-        Div line = CityViewModel.box(
+        Div line = Widgets.box(
                 "city-step",
                 new Div(view.formatter().label("act.", step.transition())),
-                CityViewModel.span(
+                Widgets.span(
                         "hint",
                         view.formatTime(step.at()) + " · " + view.formatter().person(step.by())));
         if (!step.reason().isEmpty()) {
-            line.add(CityViewModel.box("inset", new Text(step.reason())));
+            line.add(Widgets.box("inset", new Text(step.reason())));
         }
         return line;
     }

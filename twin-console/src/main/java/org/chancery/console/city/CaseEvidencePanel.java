@@ -1,10 +1,9 @@
 package org.chancery.console.city;
 
-import static org.chancery.console.city.CityViewModel.hint;
+import org.chancery.console.shell.Widgets;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlContainer;
-import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
@@ -66,7 +65,7 @@ public class CaseEvidencePanel extends Section {
                 .forEach(this::addEvidence);
         add(collapsible(
                 formatter.t("exhibits.files", exhibits.size()),
-                hint(formatter.t("exhibits.files.about")),
+                Widgets.hint(formatter.t("exhibits.files.about")),
                 CityViewModel.list(exhibits.stream().map(one -> downloadLink(number, one)))));
         shown = exhibits;
     }
@@ -85,7 +84,7 @@ public class CaseEvidencePanel extends Section {
         KeyValueList affected = new KeyValueList();
         evidence.affected().forEach((type, ids) -> affected.addItem(formatter.type(type), names(ids)));
         add(
-                hint(formatter.t(
+                Widgets.hint(formatter.t(
                         "exhibits.frozen",
                         formatter.label("alert.rule.", evidence.rule()),
                         formatter.dateTime(evidence.at()))),
@@ -96,7 +95,7 @@ public class CaseEvidencePanel extends Section {
     private Div readingCell(SensorReading reading) {
         return new Div(
                 new Div(formatter.metric(new MapFeature.Metric(reading.attribute(), reading.value(), reading.at()))),
-                CityViewModel.span("hint", formatter.label("city.quality.", reading.quality())));
+                Widgets.span("hint", formatter.label("city.quality.", reading.quality())));
     }
 
     private String names(List<String> ids) {
@@ -113,10 +112,7 @@ public class CaseEvidencePanel extends Section {
         if (exhibit.text().isEmpty()) {
             return new Span(formatter.t("exhibits.withheld", text));
         }
-        Anchor link = new Anchor("city-feed/cases/" + number + "/exhibits/" + exhibit.hash(), text);
-        link.getElement().setAttribute("download", true);
-        link.setRouterIgnore(true);
-        return link;
+        return Widgets.downloadLink("city-feed/cases/" + number + "/exhibits/" + exhibit.hash(), text);
     }
 
     private static HtmlContainer collapsible(String summary, Component... content) {

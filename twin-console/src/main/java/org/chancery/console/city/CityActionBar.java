@@ -1,5 +1,7 @@
 package org.chancery.console.city;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
@@ -32,8 +34,8 @@ class CityActionBar extends Div {
 
     private final transient CityContext context;
     private final Div outcome = new Div();
-    private final Div buttons = CityViewModel.box("city-buttons");
-    private final Div form = CityViewModel.box("city-form");
+    private final Div buttons = Widgets.box("city-buttons");
+    private final Div form = Widgets.box("city-form");
     private transient List<Action> offered = List.of();
 
     CityActionBar(CityContext context) {
@@ -81,7 +83,7 @@ class CityActionBar extends Div {
         form.removeAll();
         form.add(new H3(context.formatter().t("city.act." + action.key())));
         actionForm.fields().forEach(form::add);
-        form.add(CityViewModel.box("city-buttons", confirm, cancel));
+        form.add(Widgets.box("city-buttons", confirm, cancel));
         actionForm.fields().getFirst().inputElement().executeJs("this.focus()");
     }
 
@@ -118,10 +120,7 @@ class CityActionBar extends Div {
     }
 
     private NativeButton actionButton(String id, String key, Runnable onClick) {
-        NativeButton button = new NativeButton(context.formatter().t(key), click -> onClick.run());
-        button.setId(id);
-        button.setClassName("action");
-        return button;
+        return new ActionButton(id, context.formatter().t(key), onClick);
     }
 
     /** @param text the initial text */

@@ -1,6 +1,6 @@
 package org.chancery.console.city;
 
-import static org.chancery.console.city.CityViewModel.hint;
+import org.chancery.console.shell.Widgets;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
@@ -25,7 +25,7 @@ import org.chancery.twin.DeviceCommand;
 class CityCasePanel extends CityDetailPanel {
 
     private final DiffingContainer details = new DiffingContainer("city-part");
-    private final Div diagramArea = CityViewModel.box("diagram-place");
+    private final Div diagramArea = Widgets.box("diagram-place");
     private final DiffingContainer related = new DiffingContainer("city-part");
     private final BpmnViewer diagram = new BpmnViewer();
     private transient Optional<CityCase> rendered = Optional.empty();
@@ -55,7 +55,7 @@ class CityCasePanel extends CityDetailPanel {
                                         view.t("city.case.current-step"),
                                         new Div(new Div(view.formatter().currentSteps(one)), view.dueLabel(one))))
                         .orElseGet(() ->
-                                hint(view.t(view.situation().isLive() ? "city.case.closed" : "city.case.not-then"))),
+                                Widgets.hint(view.t(view.situation().isLive() ? "city.case.closed" : "city.case.not-then"))),
                 new Paragraph(effect.map(one -> CityOverviewPanel.describeEffect(view, one))
                         .orElse("")),
                 links(view, number, open.isPresent()));
@@ -83,7 +83,7 @@ class CityCasePanel extends CityDetailPanel {
     }
 
     private Div links(CityViewModel view, String number, boolean open) {
-        Div links = CityViewModel.box("city-places");
+        Div links = Widgets.box("city-places");
         if (open && context.canAct(view) && context.actor().hasRole(Actor.Role.CLERK)) {
             for (UserTaskService.Task task : context.engine().tasks().inbox(context.actor(), number)) {
                 String name = context.formatter()

@@ -1,5 +1,6 @@
 package org.chancery.console.city;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
@@ -17,12 +18,12 @@ class CityDashboard extends Div {
     private final transient CityContext context;
     private final CityHeader header;
     private final CityMetricsBar metrics = new CityMetricsBar();
-    private final Div errorArea = CityViewModel.box("city-trouble");
+    private final Div errorArea = Widgets.box("city-trouble");
     private final CityMapComponent map;
     private final MapLegend legend = new MapLegend();
     private final CityTable table;
     private final CityOverviewPanel overview;
-    private final Div body = CityViewModel.box("city-body");
+    private final Div body = Widgets.box("city-body");
     private final CityTimeBar time;
     private final Paragraph announcement = new Paragraph();
     private transient Optional<CityDetailPanel> panel = Optional.empty();

@@ -1,6 +1,6 @@
 package org.chancery.console.city;
 
-import static org.chancery.console.city.CityViewModel.hint;
+import org.chancery.console.shell.Widgets;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Text;
@@ -61,7 +61,7 @@ class CityEntityPanel extends CityDetailPanel {
                         .isPresent()
                 && view.situation().isLive());
         if (found.isEmpty()) {
-            state.show(hint(view.t("city.entity.none")));
+            state.show(Widgets.hint(view.t("city.entity.none")));
             actionBar.setActions(List.of());
             related.show(authors(view, id));
             return Optional.empty();
@@ -78,9 +78,9 @@ class CityEntityPanel extends CityDetailPanel {
                         cases.stream().map(view::listEntry))
                 .toList();
         DeviceStateRenderer device = new DeviceStateRenderer(view, context.readModel(), feature);
-        Span kind = CityViewModel.span("tag", view.formatter().type(feature.type()));
+        Span kind = Widgets.span("tag", view.formatter().type(feature.type()));
         state.show(
-                CityViewModel.box("city-tags", kind, view.gradeBadge(feature)),
+                Widgets.box("city-tags", kind, view.gradeBadge(feature)),
                 device.stateTable(),
                 device.commands(),
                 section(view.t("city.entity.concerns"), concerns),
@@ -112,24 +112,24 @@ class CityEntityPanel extends CityDetailPanel {
                         .accesses(context.actor(), feature.id(), MAX_ACCESSES)
                         .stream()
                         .filter(access -> view.situation().hasOccurred(access.at()))
-                        .map(access -> CityViewModel.box(
+                        .map(access -> Widgets.box(
                                 "city-step",
-                                CityViewModel.box(
+                                Widgets.box(
                                         "city-pair",
                                         view.caseLink(access.caseNumber()),
-                                        CityViewModel.span("hint", view.formatTime(access.at()))),
+                                        Widgets.span("hint", view.formatTime(access.at()))),
                                 new Div(access.attributes().stream()
                                         .map(formatter::attribute)
                                         .collect(Collectors.joining(" · "))),
-                                CityViewModel.box("inset", new Text(access.purpose()))))
+                                Widgets.box("inset", new Text(access.purpose()))))
                         .toList();
         Div section = lines.isEmpty()
                         && feature.entity().isPersonal()
                         && view.situation().isLive()
-                ? new Div(new H3(view.t("city.accesses")), hint(view.t("city.accesses.none")))
+                ? new Div(new H3(view.t("city.accesses")), Widgets.hint(view.t("city.accesses.none")))
                 : section(view.t("city.accesses"), lines);
         if (lines.size() == MAX_ACCESSES) {
-            section.add(hint(view.t("city.accesses.newest", MAX_ACCESSES)));
+            section.add(Widgets.hint(view.t("city.accesses.newest", MAX_ACCESSES)));
         }
         section.setId("city-accesses");
         return section;
@@ -150,10 +150,10 @@ class CityEntityPanel extends CityDetailPanel {
 
     private static Stream<Div> changeItem(CityViewModel view, String key, Optional<NgsiService.Write> write) {
         return write.filter(it -> view.situation().hasOccurred(it.at())).stream()
-                .map(it -> CityViewModel.box(
+                .map(it -> Widgets.box(
                         "city-step",
                         new Div(view.t(key)),
-                        CityViewModel.span(
+                        Widgets.span(
                                 "hint",
                                 view.formatTime(it.at()) + " · "
                                         + view.formatter().person(it.by()))));
@@ -177,7 +177,7 @@ class CityEntityPanel extends CityDetailPanel {
                         .asTable()
                         .with(Param.TYPE, type)
                         .with(Param.DISTRICT, feature.id());
-                lines.add(CityViewModel.box(
+                lines.add(Widgets.box(
                         "city-pair",
                         CityViewModel.link(table, view.formatter().type(type)),
                         new Span(view.formatter().number(features.size()))));
@@ -185,7 +185,7 @@ class CityEntityPanel extends CityDetailPanel {
                 features.stream()
                         .limit(MAX_LINKS * 2L)
                         .forEach(one -> lines.add(
-                                CityViewModel.box("city-pair", view.entityLink(one.id()), view.gradeBadge(one))));
+                                Widgets.box("city-pair", view.entityLink(one.id()), view.gradeBadge(one))));
             }
         });
         return section(view.t("city.entity.within"), lines);
@@ -207,7 +207,7 @@ class CityEntityPanel extends CityDetailPanel {
             } else if (attribute instanceof EntityAttribute.Relationship link) {
                 details.addItem(
                         formatter.attribute(name),
-                        CityViewModel.box(
+                        Widgets.box(
                                 "city-places",
                                 link.objects().stream()
                                         .limit(MAX_LINKS)

@@ -1,6 +1,6 @@
 package org.chancery.console.city;
 
-import static org.chancery.console.city.CityViewModel.span;
+import org.chancery.console.shell.Widgets;
 
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -40,10 +40,10 @@ class CityHeader extends Div {
             IngestService.Status ingest,
             Map<String, String> broken) {
         source.show(
-                span(
+                Widgets.span(
                         dataSource == TrafficForecastService.Source.DEVICES ? "tag" : "tag city-unreal",
                         view.formatter().label("city.source.", dataSource)),
-                span("city-clock", view.formatter().dateTime(view.situation().time())));
+                Widgets.span("city-clock", view.formatter().dateTime(view.situation().time())));
         choices.show(layers(view), views(view));
         warnings.show(
                 warnings(view, ingest, broken).stream().map(Paragraph::new).toList());

@@ -1,6 +1,6 @@
 package org.chancery.console.city;
 
-import static org.chancery.console.city.CityViewModel.span;
+import org.chancery.console.shell.Widgets;
 
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Span;
@@ -113,14 +113,14 @@ class CityMetricsBar extends DiffingContainer {
             String unit,
             String detail,
             boolean warning) {
-        Span below = span("city-figure-more", detail);
+        Span below = Widgets.span("city-figure-more", detail);
         if (warning) {
             below.getElement().setAttribute("data-icon", "warning");
         }
         Anchor tile = new Anchor(
                 to.href(),
-                span("city-figure-name", view.t("city.figure." + key)),
-                new Span(span("city-figure-amount", amount), span("hint", " " + unit)),
+                Widgets.span("city-figure-name", view.t("city.figure." + key)),
+                new Span(Widgets.span("city-figure-amount", amount), Widgets.span("hint", " " + unit)),
                 below);
         tile.setId("city-figure-" + key);
         return tile;

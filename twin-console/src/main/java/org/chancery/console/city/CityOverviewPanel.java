@@ -1,6 +1,6 @@
 package org.chancery.console.city;
 
-import static org.chancery.console.city.CityViewModel.hint;
+import org.chancery.console.shell.Widgets;
 import static org.chancery.console.city.CityViewModel.list;
 
 import com.vaadin.flow.component.Text;
@@ -75,14 +75,14 @@ class CityOverviewPanel extends Section {
                 "",
                 measured.stream().map(view.formatter()::name).toList(),
                 List.of(CityChart.Series.bars(title, measured.stream().map(feature -> values.get(feature.id())))));
-        Div places = CityViewModel.box("city-places");
+        Div places = Widgets.box("city-places");
         Stream.concat(
                         districts.stream(),
                         view.snapshot().ofType(CityVocabulary.CORRIDOR).limit(MAX_DISTRICTS))
                 .forEach(feature -> {
                     Anchor link = view.entityLink(feature.id());
                     Optional.ofNullable(values.get(feature.id()))
-                            .ifPresent(amount -> link.add(CityViewModel.span(
+                            .ifPresent(amount -> link.add(Widgets.span(
                                     "heard-only", " " + view.formatter().number(amount))));
                     places.add(link);
                 });
@@ -92,7 +92,7 @@ class CityOverviewPanel extends Section {
     private static Div previewSection(CityViewModel view, String key, String type, int total, List<Anchor> lines) {
         Div section = new Div(
                 new H2(view.t("city." + key)),
-                total == 0 ? hint(view.t("city." + key + ".none")) : list(lines.stream()));
+                total == 0 ? Widgets.hint(view.t("city." + key + ".none")) : list(lines.stream()));
         section.setId("city-" + key);
         if (total > lines.size()) {
             section.add(
@@ -112,7 +112,7 @@ class CityOverviewPanel extends Section {
                                 .map(effect -> new Paragraph(
                                         new Text(describeEffect(view, effect) + " "),
                                         view.caseLink(effect.caseNumber())))),
-                        CityViewModel.box("city-places", new Anchor("city/effects", view.t("effects.title"))));
+                        Widgets.box("city-places", new Anchor("city/effects", view.t("effects.title"))));
     }
 
     static String describeEffect(CityViewModel view, CityCaseService.Effect effect) {

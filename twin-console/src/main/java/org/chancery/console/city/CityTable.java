@@ -1,5 +1,6 @@
 package org.chancery.console.city;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Anchor;
@@ -35,8 +36,8 @@ class CityTable extends Section {
     private record Row(String type, String name, String district, String grade, Supplier<List<Component>> cells) {}
 
     private final transient Supplier<CityViewLocation> location;
-    private final Div filters = CityViewModel.box("city-filters");
-    private final Paragraph count = CityViewModel.hint("");
+    private final Div filters = Widgets.box("city-filters");
+    private final Paragraph count = Widgets.hint("");
     private final DiffingContainer rows = new DiffingContainer("city-rows");
     private final EnumMap<Param, LabelledField> fields = new EnumMap<>(Param.class);
     private transient List<Object> filterOptions = List.of();
@@ -165,7 +166,7 @@ class CityTable extends Section {
 
     /** Placed above the rows, so that keyboard users need not tab through twenty rows per page. */
     private static Div pager(CityViewModel view, int page, int pages) {
-        Div pager = CityViewModel.box("pager");
+        Div pager = Widgets.box("pager");
         if (page > 1) {
             pager.add(withKey(
                     CityViewModel.link(

@@ -1,5 +1,6 @@
 package org.chancery.console.city;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Code;
@@ -71,7 +72,7 @@ public class CityView extends AbstractConsoleView implements AfterNavigationObse
         if (dashboard.isEmpty()) {
             add(
                     new H1(t("city.title")),
-                    CityViewModel.box(
+                    Widgets.box(
                             "empty",
                             new Paragraph(t("city.none")),
                             new Paragraph(new Text(t("city.none.how") + " "), new Code("./chancery run --city"))));

@@ -1,10 +1,9 @@
 package org.chancery.console.city;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
-import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
-import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import java.time.Instant;
@@ -33,24 +32,6 @@ record CityViewModel(CitySituation situation, CityViewLocation location, CityFor
         return formatter.shortTime(at, situation.time());
     }
 
-    static Span span(String className, String text) {
-        Span span = new Span(text);
-        span.setClassName(className);
-        return span;
-    }
-
-    static Div box(String className, Component... content) {
-        Div box = new Div(content);
-        box.setClassName(className);
-        return box;
-    }
-
-    static Paragraph hint(String text) {
-        Paragraph hint = new Paragraph(text);
-        hint.setClassName("hint");
-        return hint;
-    }
-
     static UnorderedList list(Stream<? extends Component> items) {
         UnorderedList list = new UnorderedList(items.map(ListItem::new).toArray(ListItem[]::new));
         list.setClassName("city-list");
@@ -73,7 +54,7 @@ record CityViewModel(CitySituation situation, CityViewLocation location, CityFor
 
     /** Returns the grade's map marker and label. */
     Span gradeBadge(MapLayer layer, ConditionGrade grade) {
-        Span badge = span("city-grade", formatter.grade(layer, grade));
+        Span badge = Widgets.span("city-grade", formatter.grade(layer, grade));
         badge.getElement().setAttribute("data-layer", layer.key()).setAttribute("data-grade", grade.digit());
         return badge;
     }
@@ -87,7 +68,7 @@ record CityViewModel(CitySituation situation, CityViewLocation location, CityFor
     }
 
     Span priorityBadge(Alert alert) {
-        Span badge = span("city-priority", t("city.priority", alert.priority()));
+        Span badge = Widgets.span("city-priority", t("city.priority", alert.priority()));
         badge.getElement().setAttribute("data-tone", tone(alert));
         return badge;
     }
@@ -114,12 +95,12 @@ record CityViewModel(CitySituation situation, CityViewLocation location, CityFor
         return cityCase.due()
                 .map(due -> cityCase.isOverdue(situation.time())
                         ? warningBadge("late", t("due.since", formatter.shortMinute(due, situation.time())))
-                        : span("hint", t("due.by", formatter.shortMinute(due, situation.time()))))
+                        : Widgets.span("hint", t("due.by", formatter.shortMinute(due, situation.time()))))
                 .orElseGet(Span::new);
     }
 
     private static Span warningBadge(String icon, String text) {
-        Span badge = span("city-bad", text);
+        Span badge = Widgets.span("city-bad", text);
         badge.getElement().setAttribute("data-icon", icon);
         return badge;
     }
@@ -152,7 +133,7 @@ record CityViewModel(CitySituation situation, CityViewLocation location, CityFor
         Anchor line = new Anchor(
                 location.withSelection(kind, id).href(),
                 badge,
-                box("city-line-text", span("city-line-title", title), new Span(second), span("hint", third), last));
+                Widgets.box("city-line-text", Widgets.span("city-line-title", title), new Span(second), Widgets.span("hint", third), last));
         line.setClassName("city-line");
         line.getElement().setAttribute("data-" + kind.key(), id).setAttribute(DiffingContainer.KEY, id);
         return line;

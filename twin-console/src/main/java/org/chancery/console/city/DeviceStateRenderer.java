@@ -1,7 +1,6 @@
 package org.chancery.console.city;
 
-import static org.chancery.console.city.CityViewModel.hint;
-import static org.chancery.console.city.CityViewModel.span;
+import org.chancery.console.shell.Widgets;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
@@ -102,13 +101,13 @@ final class DeviceStateRenderer {
 
     Component stateTable() {
         if (feature.entity().isPersonal()) {
-            return hint(view.t("city.device.withheld"));
+            return Widgets.hint(view.t("city.device.withheld"));
         }
         Set<String> names = new TreeSet<>(reported.keySet());
         names.addAll(desired.keySet());
         if (names.isEmpty()) {
             return feature.isDevice()
-                    ? hint(view.t("city.device.unheard"))
+                    ? Widgets.hint(view.t("city.device.unheard"))
                     : new Paragraph(feature.amount().map(formatter::metric).orElse(""));
         }
         List<String> columns =
@@ -134,16 +133,16 @@ final class DeviceStateRenderer {
     }
 
     private Div readingCell(SensorReading reading) {
-        return CityViewModel.box(
+        return Widgets.box(
                 "city-told",
                 CityViewModel.link(
                         view.location().withSelection(reading), formatter.value(reading.attribute(), reading.value())),
-                span("hint", view.formatTime(reading.at())),
+                Widgets.span("hint", view.formatTime(reading.at())),
                 qualityLabel(view, reading));
     }
 
     static Span qualityLabel(CityViewModel view, SensorReading reading) {
-        Span label = span(
+        Span label = Widgets.span(
                 reading.quality() == ReadingQuality.TRUSTED ? "hint" : "city-bad",
                 view.formatter().label("city.quality.", reading.quality()));
         if (reading.quality() != ReadingQuality.TRUSTED) {
@@ -181,13 +180,13 @@ final class DeviceStateRenderer {
             String text = failed
                     ? view.t("city.order.failed", formatter.label("city.reason.", stage.reason()))
                     : formatter.label("city.order.", stage.stage());
-            Span label = span(failed ? "city-bad" : "", text);
+            Span label = Widgets.span(failed ? "city-bad" : "", text);
             label.getElement().setAttribute("data-icon", failed ? "warning" : "check");
-            list.add(new ListItem(label, span("hint", " " + view.formatTime(stage.at()))));
+            list.add(new ListItem(label, Widgets.span("hint", " " + view.formatTime(stage.at()))));
         }
         String title = formatter.attribute(command.attribute()) + " → "
                 + formatter.value(command.attribute(), command.value());
-        return CityViewModel.box("city-order", new Div(ownerLink), span("city-line-title", title), list);
+        return Widgets.box("city-order", new Div(ownerLink), Widgets.span("city-line-title", title), list);
     }
 
     Component chartHeading() {
@@ -220,6 +219,6 @@ final class DeviceStateRenderer {
 
     static Div faultItem(CityViewModel view, IngestFault fault) {
         Span title = new Span(view.t("city.fault." + fault.kind(), fault.count()));
-        return CityViewModel.box("city-pair", title, span("hint", view.formatTime(fault.at())));
+        return Widgets.box("city-pair", title, Widgets.span("hint", view.formatTime(fault.at())));
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.console.city;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.H2;
@@ -48,7 +49,7 @@ class MapLegend extends DiffingContainer {
     }
 
     private static Anchor typeEntry(CityViewModel view, String type, long count) {
-        Span mark = CityViewModel.span("city-grade", view.formatter().type(type));
+        Span mark = Widgets.span("city-grade", view.formatter().type(type));
         mark.getElement().setAttribute("data-grade", type);
         return entry(view.location().asTable().with(Param.TYPE, type), mark, count, view);
     }
@@ -57,6 +58,6 @@ class MapLegend extends DiffingContainer {
         return new Anchor(
                 to.href(),
                 mark,
-                CityViewModel.span("hint", " " + view.formatter().number(count)));
+                Widgets.span("hint", " " + view.formatter().number(count)));
     }
 }

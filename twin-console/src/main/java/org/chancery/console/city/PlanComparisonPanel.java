@@ -1,6 +1,7 @@
 package org.chancery.console.city;
 
-import static org.chancery.console.city.CityViewModel.hint;
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 
 import com.vaadin.flow.component.HtmlComponent;
 import com.vaadin.flow.component.Text;
@@ -28,7 +29,7 @@ class PlanComparisonPanel extends Div {
 
     private final transient CityContext context;
     private final NativeButton compare;
-    private final Paragraph status = hint("");
+    private final Paragraph status = Widgets.hint("");
     private final Div result = new Div();
     private final DiffingContainer next = new DiffingContainer("city-part");
     private String corridor = "";
@@ -38,13 +39,11 @@ class PlanComparisonPanel extends Div {
     PlanComparisonPanel(CityContext context) {
         this.context = context;
         setId("city-what-if");
-        compare = new NativeButton(context.formatter().t("city.what-if.compare"), click -> start());
-        compare.setId("city-compare");
-        compare.setClassName("action");
+        compare = new ActionButton("city-compare", context.formatter().t("city.what-if.compare"), this::start);
         status.getElement().setAttribute("role", "status");
         add(
                 new H3(context.formatter().t("city.what-if")),
-                hint(context.formatter().t("city.what-if.about", HORIZON.toMinutes())),
+                Widgets.hint(context.formatter().t("city.what-if.about", HORIZON.toMinutes())),
                 compare,
                 status,
                 result,
@@ -145,7 +144,7 @@ class PlanComparisonPanel extends Div {
         if (!isBaseline && baselineSeconds > 0) {
             String change =
                     String.format(Locale.ROOT, "%+d\u00a0%%", Math.round(100 * (seconds / baselineSeconds - 1)));
-            cell.add(CityViewModel.span("hint", change.replace('-', '−')));
+            cell.add(Widgets.span("hint", change.replace('-', '−')));
         }
         return cell;
     }

@@ -1,6 +1,6 @@
 package org.chancery.console.city;
 
-import static org.chancery.console.city.CityViewModel.hint;
+import org.chancery.console.shell.Widgets;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
@@ -36,7 +36,7 @@ class ReadingPanel extends CityDetailPanel {
                 .flatMap(at -> context.readModel().readings(device, attribute, at, at.plusMillis(1), 1).stream()
                         .findFirst());
         showHeader(view, view.t("city.reading", view.formatter().attribute(attribute)), district(view, device), device);
-        found.ifPresentOrElse(reading -> show(view, reading), () -> content.show(hint(view.t("city.reading.none"))));
+        found.ifPresentOrElse(reading -> show(view, reading), () -> content.show(Widgets.hint(view.t("city.reading.none"))));
         return Optional.of(device);
     }
 
@@ -52,7 +52,7 @@ class ReadingPanel extends CityDetailPanel {
                         .addItem(view.t("city.reading.sequence"), String.valueOf(reading.sequence())),
                 new H3(view.t("city.proof")),
                 proof.<Component>map(file -> proofSection(view, reading, file))
-                        .orElseGet(() -> hint(view.t("city.proof.soon"))));
+                        .orElseGet(() -> Widgets.hint(view.t("city.proof.soon"))));
     }
 
     private static Div proofSection(CityViewModel view, SensorReading reading, TwinReadModel.Proof proof) {
@@ -75,7 +75,7 @@ class ReadingPanel extends CityDetailPanel {
                 new Paragraph(
                         view.t("city.proof.about", String.valueOf(proof.entry()), String.valueOf(proof.anchor()))),
                 new Paragraph(file),
-                CityViewModel.box(
+                Widgets.box(
                         "city-places",
                         new Anchor("verify", view.t("city.proof.verify")),
                         new Anchor("ledger?before=" + (proof.anchor() + 1), view.t("city.proof.anchor"))));

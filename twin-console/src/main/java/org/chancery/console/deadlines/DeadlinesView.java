@@ -1,5 +1,6 @@
 package org.chancery.console.deadlines;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Nav;
@@ -86,9 +87,8 @@ public class DeadlinesView extends AbstractConsoleView implements BeforeEnterObs
             tabs.add(tab(one, lists.get(one).total()));
         }
         Page shown = lists.get(category);
-        Paragraph about = new Paragraph(t("deadlines.about." + category) + " "
+        Paragraph about = Widgets.muted(t("deadlines.about." + category) + " "
                 + t("deadlines.as-of", slaPanels.time().dateTime(clock.instant(), getLocale())));
-        about.addClassName("muted");
         list.removeAll();
         list.add(about, shown.cases().isEmpty() ? emptyState(shown) : table(shown), pager(shown));
     }
@@ -104,9 +104,7 @@ public class DeadlinesView extends AbstractConsoleView implements BeforeEnterObs
     }
 
     private Div emptyState(Page shown) {
-        Div empty = new Div(new Paragraph(t(shown.total() == 0 ? "deadlines.none." + category : "deadlines.beyond")));
-        empty.addClassName("empty");
-        return empty;
+        return Widgets.emptyState(t(shown.total() == 0 ? "deadlines.none." + category : "deadlines.beyond"));
     }
 
     private DataTable table(Page shown) {
@@ -122,8 +120,7 @@ public class DeadlinesView extends AbstractConsoleView implements BeforeEnterObs
                         t(category == Watchlist.CLOSED_LATE ? "deadlines.closed" : "deadlines.escalated")));
         for (WatchlistEntry one : shown.cases()) {
             String number = one.summary().number();
-            RouterLink link = new RouterLink(number, CaseView.class, number);
-            link.addClassName("case-number");
+            RouterLink link = Widgets.styled(new RouterLink(number, CaseView.class, number), "case-number");
             SlaStatus status = one.status();
             rows.addRow(
                     link,
@@ -148,8 +145,7 @@ public class DeadlinesView extends AbstractConsoleView implements BeforeEnterObs
     }
 
     private Div pager(Page shown) {
-        Div pager = new Div();
-        pager.addClassName("pager");
+        Div pager = Widgets.box("pager");
         if (page > 0) {
             pager.add(link(
                     t("deadlines.previous"), category, Math.min(page - 1, Math.max(0, shown.total() - 1) / PAGE_SIZE)));

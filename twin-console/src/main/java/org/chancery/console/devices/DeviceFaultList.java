@@ -1,5 +1,6 @@
 package org.chancery.console.devices;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -52,8 +53,7 @@ class DeviceFaultList extends Section {
         }
         DataTable rows = new DataTable(context.t("devices.faults"), headers);
         for (IngestFault fault : faults) {
-            Span kind = new Span(context.t("devices.fault." + fault.kind()));
-            kind.addClassName("fault-kind");
+            Span kind = Widgets.span("fault-kind", context.t("devices.fault." + fault.kind()));
             List<Component> cells = new ArrayList<>(List.of(
                     new Span(context.formatTime(fault.at())),
                     new Div(kind, new Span(explain(fault))),

@@ -1,5 +1,6 @@
 package org.chancery.console.devices;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -36,9 +37,7 @@ class DeviceList extends Section {
         NativeButton button = context.button("devices.search", "plain", search);
         count.addClassName("muted");
         count.getElement().setAttribute("role", "status");
-        Div bar = new Div(searchField, button, count);
-        bar.addClassName("search-bar");
-        add(new H2(context.t("devices.register")), bar, results);
+        add(new H2(context.t("devices.register")), Widgets.box("search-bar", searchField, button, count), results);
     }
 
     void show(DevicesViewLocation requested) {
@@ -57,8 +56,7 @@ class DeviceList extends Section {
             return;
         }
         results.add(table(context.devices().search(context.actor(), location.search(), page * PAGE_SIZE, PAGE_SIZE)));
-        Div pager = new Div();
-        pager.addClassName("pager");
+        Div pager = Widgets.box("pager");
         if (page > 0) {
             pager.add(new Anchor(location.withPage(page - 1).href(), context.t("devices.previous")));
         }

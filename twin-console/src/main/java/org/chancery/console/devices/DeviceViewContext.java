@@ -1,12 +1,12 @@
 package org.chancery.console.devices;
 
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
-import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.i18n.I18NProvider;
 import java.time.Instant;
@@ -48,9 +48,7 @@ record DeviceViewContext(
     }
 
     Anchor link(DevicesViewLocation device) {
-        Anchor link = new Anchor(device.href(), device.device());
-        link.addClassName("device-id");
-        return link;
+        return Widgets.styled(new Anchor(device.href(), device.device()), "device-id");
     }
 
     Span statusTag(DeviceService.Device device) {
@@ -69,15 +67,11 @@ record DeviceViewContext(
     }
 
     Div emptyState(String key, Object... parameters) {
-        Div empty = new Div(new Paragraph(t(key, parameters)));
-        empty.addClassName("empty");
-        return empty;
+        return Widgets.emptyState(t(key, parameters));
     }
 
     NativeButton button(String key, String style, Runnable action) {
-        NativeButton button = new NativeButton(t(key), click -> action.run());
-        button.addClassNames("action", style);
-        return button;
+        return Widgets.styled(new NativeButton(t(key), click -> action.run()), "action", style);
     }
 
     /** Uses a neutral title, since a mistyped id is not a permission problem. The text says if it is one. */

@@ -1,5 +1,6 @@
 package org.chancery.console.devices;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -89,8 +90,7 @@ public class DevicesView extends AbstractConsoleView implements BeforeEnterObser
     private Runnable showList(DeviceViewContext viewContext) {
         if (list.isEmpty()) {
             reset(t("devices.title"));
-            Paragraph lead = new Paragraph(t("devices.lead"));
-            lead.addClassName("lead");
+            Paragraph lead = Widgets.lead(t("devices.lead"));
             DeviceList devices = new DeviceList(viewContext);
             add(lead, new IngestStatusPanel(viewContext), devices, new DeviceFaultList(viewContext, ""));
             if (viewContext.actor().hasRole(Actor.Role.ADMINISTRATOR)) {
@@ -111,9 +111,7 @@ public class DevicesView extends AbstractConsoleView implements BeforeEnterObser
     private Runnable showDevice(DeviceViewContext viewContext) {
         list = Optional.empty();
         H1 heading = reset(t("devices.title"));
-        Anchor back = new Anchor(location.withDevice("").href(), t("devices.all"));
-        back.addClassName("back");
-        addComponentAsFirst(back);
+        addComponentAsFirst(Widgets.styled(new Anchor(location.withDevice("").href(), t("devices.all")), "back"));
         Optional<Device> device = viewContext.devices().find(viewContext.actor(), location.device());
         if (device.isEmpty()) {
             add(viewContext.emptyState("devices.unknown"));

@@ -1,8 +1,7 @@
 package org.chancery.console.documents;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.ListItem;
-import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.html.Span;
 import org.chancery.engine.DocumentService.Comment;
 import org.chancery.engine.DocumentService.State;
 
@@ -11,17 +10,13 @@ class CaseCommentItem extends ListItem {
 
     CaseCommentItem(DocumentPanelFactory context, Comment comment) {
         if (comment.unread()) {
-            Span unread = new Span(getTranslation("papers.mention.unread"));
-            unread.addClassName("tag");
-            add(unread);
+            add(Widgets.span("tag", getTranslation("papers.mention.unread")));
         }
         add(context.byline(comment.by(), comment.organisation(), comment.at(), getLocale()));
         if (comment.state() == State.SHOWN) {
             add(context.mentions.render(comment.text(), getLocale()));
         } else {
-            Paragraph placeholder = new Paragraph(getTranslation("papers.comment." + comment.state()));
-            placeholder.addClassName("muted");
-            add(placeholder);
+            add(Widgets.muted(getTranslation("papers.comment." + comment.state())));
         }
     }
 }

@@ -1,5 +1,7 @@
 package org.chancery.console.documents;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
@@ -43,8 +45,7 @@ class CaseCommentList extends Div {
         this.onChange = onChange;
         addClassName("comments");
         feedback = new ActionFeedback(context.errors);
-        NativeButton send = new NativeButton(getTranslation("papers.comment.send"), click -> submit());
-        send.addClassName("action");
+        NativeButton send = new ActionButton(getTranslation("papers.comment.send"), this::submit);
         add(list, feedback, field());
         addMentionSelect();
         add(about, send);
@@ -56,8 +57,7 @@ class CaseCommentList extends Div {
         text.setAttribute("id", ID).setAttribute("rows", "3");
         text.setAttribute("maxlength", String.valueOf(DocumentService.MAX_COMMENT_LENGTH));
         text.addPropertyChangeListener("value", "change", change -> {});
-        Div field = new Div(label);
-        field.addClassName("ground-field");
+        Div field = Widgets.box("ground-field", label);
         field.getElement().appendChild(text);
         return field;
     }
@@ -107,8 +107,7 @@ class CaseCommentList extends Div {
             return;
         }
         shown = Optional.of(comments);
-        OrderedList items = new OrderedList();
-        items.addClassName("papers");
+        OrderedList items = Widgets.styled(new OrderedList(), "papers");
         comments.forEach(comment -> items.add(item(comment)));
         list.removeAll();
         list.add(comments.isEmpty() ? new Paragraph(getTranslation("papers.comments.none")) : items);

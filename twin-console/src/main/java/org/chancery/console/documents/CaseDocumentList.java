@@ -1,5 +1,6 @@
 package org.chancery.console.documents;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.component.html.Code;
@@ -56,8 +57,7 @@ class CaseDocumentList extends Div {
         shown = now;
         subjects.setParties(parties);
         upload.setVisible(editable);
-        UnorderedList items = new UnorderedList();
-        items.addClassName("papers");
+        UnorderedList items = Widgets.styled(new UnorderedList(), "papers");
         documents.forEach(document -> items.add(item(document, editable)));
         list.removeAll();
         list.add(documents.isEmpty() ? new Paragraph(getTranslation("papers.documents.none")) : items);
@@ -66,23 +66,18 @@ class CaseDocumentList extends Div {
     private ListItem item(Document document, boolean editable) {
         Span byline = context.byline(document.by(), document.organisation(), document.at(), getLocale());
         if (document.state() != State.SHOWN) {
-            Span placeholder = new Span(getTranslation("papers.document." + document.state()));
-            placeholder.addClassName("muted");
-            return new ListItem(placeholder, byline);
+            return new ListItem(Widgets.span("muted", getTranslation("papers.document." + document.state())), byline);
         }
         Anchor link =
                 new Anchor(DocumentDownloadController.url(number, document.id()), document.name(), AnchorTarget.BLANK);
         link.setRouterIgnore(true);
         link.getElement().setAttribute("data-icon", "clip");
-        Span about = new Span(getTranslation(
+        Span about = Widgets.span("byline", getTranslation(
                 document.scanned() ? "papers.document.scanned" : "papers.document.unscanned",
                 document.type().name(),
                 Math.ceilDiv(document.size(), 1024)));
-        about.addClassName("byline");
-        Span erasedWith = new Span(subjects.describe(document.about()));
-        erasedWith.addClassName("byline");
-        Div actions = new Div(proof(document));
-        actions.addClassName("paper-acts");
+        Span erasedWith = Widgets.styled(new Span(subjects.describe(document.about())), "byline");
+        Div actions = Widgets.box("paper-acts", proof(document));
         if (editable && document.by().equals(CurrentUser.actor().personId())) {
             actions.add(new WithdrawalConfirmation(document.name(), () -> withdraw(document)));
         }

@@ -1,5 +1,6 @@
 package org.chancery.console.documents;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
@@ -27,8 +28,7 @@ class CaseDocumentsPanel extends Div {
         documents = new CaseDocumentList(context, number, this::refresh);
         status = new InternalStatusForm(context, number);
         comments = new CaseCommentList(context, number, this::refresh);
-        Paragraph hint = new Paragraph(getTranslation("papers.internal.hint"));
-        hint.addClassName("hint");
+        Paragraph hint = Widgets.hint(getTranslation("papers.internal.hint"));
         Section documentSection = new Section(heading.apply(getTranslation("papers.documents")), errorArea, documents);
         internal = new Section(heading.apply(getTranslation("papers.internal")), hint, status, comments);
         internal.addClassName("internal");

@@ -1,5 +1,6 @@
 package org.chancery.console.documents;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Span;
 import java.time.Instant;
@@ -62,8 +63,6 @@ public final class DocumentPanelFactory {
         String author = texts.find("org." + organisation, locale)
                 .map(office -> texts.getTranslation("person.of", locale, name, office))
                 .orElse(name);
-        Span line = new Span(author + " · " + time.dateTime(at, locale));
-        line.addClassName("byline");
-        return line;
+        return Widgets.styled(new Span(author + " · " + time.dateTime(at, locale)), "byline");
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.console.documents;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HasComponents;
@@ -58,8 +59,7 @@ class DocumentUploadField extends Component implements HasComponents {
                         .setAttribute("id", ID)
                         .setAttribute("accept", accepted)
                         .setAttribute("aria-describedby", ID + "-hint"));
-        NativeButton send = new NativeButton(getTranslation("papers.attach"));
-        send.addClassName("action");
+        NativeButton send = Widgets.styled(new NativeButton(getTranslation("papers.attach")), "action");
         Span state = new Span();
         state.getElement().setAttribute("role", "status");
         add(send, state);

@@ -1,5 +1,6 @@
 package org.chancery.console.documents;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
@@ -40,14 +41,12 @@ record MentionResolver(AccountStore accounts, DisplayNameResolver people) {
 
     /** Renders a comment, replacing mentions with display names. */
     Paragraph render(String text, Locale locale) {
-        Paragraph paragraph = new Paragraph();
-        paragraph.addClassName("comment-text");
+        Paragraph paragraph = Widgets.styled(new Paragraph(), "comment-text");
         int position = 0;
         for (Matcher found = MENTION.matcher(text); found.find(); ) {
             Optional<UserAccount> colleague = findClerk(found.group(1));
             if (colleague.isPresent()) {
-                Span name = new Span("@" + name(colleague.get(), locale));
-                name.addClassName("mention");
+                Span name = Widgets.span("mention", "@" + name(colleague.get(), locale));
                 paragraph.add(new Text(text.substring(position, found.start())), name);
                 position = found.end();
             }

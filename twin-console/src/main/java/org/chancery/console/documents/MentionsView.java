@@ -1,5 +1,6 @@
 package org.chancery.console.documents;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -45,13 +46,10 @@ public class MentionsView extends AbstractConsoleView {
         shown = Optional.of(mentions);
         list.removeAll();
         if (mentions.isEmpty()) {
-            Div empty = new Div(new Paragraph(t("papers.mentions.none")));
-            empty.addClassName("empty");
-            list.add(empty);
+            list.add(Widgets.emptyState(t("papers.mentions.none")));
             return;
         }
-        UnorderedList items = new UnorderedList();
-        items.addClassNames("papers", "mentions");
+        UnorderedList items = Widgets.styled(new UnorderedList(), "papers", "mentions");
         mentions.forEach(mention -> items.add(item(mention)));
         list.add(items);
         if (mentions.size() == DocumentService.MAX_MENTIONS) {

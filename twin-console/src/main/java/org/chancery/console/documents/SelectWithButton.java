@@ -1,7 +1,7 @@
 package org.chancery.console.documents;
 
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeLabel;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -19,9 +19,7 @@ class SelectWithButton extends Div {
         name.setFor(id);
         select = new HtmlSelect(options);
         select.setId(id);
-        NativeButton submit = new NativeButton(button, click -> action.accept(select.value()));
-        submit.addClassName("action");
-        add(name, select, submit);
+        add(name, select, new ActionButton(button, () -> action.accept(select.value())));
     }
 
     void setValue(String value) {

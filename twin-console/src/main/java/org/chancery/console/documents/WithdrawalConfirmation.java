@@ -1,6 +1,6 @@
 package org.chancery.console.documents;
 
-import com.vaadin.flow.component.html.NativeButton;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.NativeDetails;
 
 /** Asks for confirmation before withdrawing an item, which cannot be undone. */
@@ -11,8 +11,6 @@ class WithdrawalConfirmation extends NativeDetails {
         addClassName("withdrawal");
         setSummaryText(getTranslation("papers.withdraw"));
         getSummary().getElement().setAttribute("aria-label", getTranslation("papers.withdraw.what", itemName));
-        NativeButton confirm = new NativeButton(getTranslation("papers.withdraw.sure"), click -> withdraw.run());
-        confirm.addClassName("action");
-        setContent(confirm);
+        setContent(new ActionButton(getTranslation("papers.withdraw.sure"), withdraw));
     }
 }

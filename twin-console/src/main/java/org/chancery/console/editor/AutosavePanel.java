@@ -1,5 +1,6 @@
 package org.chancery.console.editor;
 
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -162,9 +163,6 @@ class AutosavePanel extends Div {
     }
 
     private NativeButton button(String key, String id, Runnable action) {
-        NativeButton button = new NativeButton(getTranslation(key), click -> action.run());
-        button.setId(id);
-        button.addClassName("action");
-        return button;
+        return new ActionButton(id, getTranslation(key), action);
     }
 }

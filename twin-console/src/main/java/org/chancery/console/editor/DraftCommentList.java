@@ -1,5 +1,7 @@
 package org.chancery.console.editor;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
@@ -46,12 +48,9 @@ class DraftCommentList extends EditorAnnotationList {
         text.inputElement()
                 .setAttribute("rows", "2")
                 .setAttribute("maxlength", String.valueOf(DraftService.MAX_COMMENT_LENGTH));
-        NativeButton add = new NativeButton(getTranslation("edit.comment.add"), click -> addComment());
-        add.setId("add-comment");
-        add.addClassName("action");
+        NativeButton add = new ActionButton("add-comment", getTranslation("edit.comment.add"), this::addComment);
         targetLabel.setId("comment-about");
-        form = new Div(text, add, targetLabel);
-        form.addClassName("comment-form");
+        form = Widgets.box("comment-form", text, add, targetLabel);
         setContent(new Div(form, list));
         context.live().subscribe(this, this::refresh);
     }
@@ -146,7 +145,7 @@ class DraftCommentList extends EditorAnnotationList {
         });
         resolve.addClassNames("link", "resolve");
         resolve.setVisible(form.isVisible()
-                && (currentDraft.actor().hasAnyRole(Actor.Role.ANALYST, Actor.Role.ADMINISTRATOR)));
+                && currentDraft.actor().hasAnyRole(Actor.Role.ANALYST, Actor.Role.ADMINISTRATOR));
         return resolve;
     }
 

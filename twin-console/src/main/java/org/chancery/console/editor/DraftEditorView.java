@@ -1,5 +1,6 @@
 package org.chancery.console.editor;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
@@ -52,8 +53,7 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
                 this::removeFile,
                 autosave.statusIndicator());
         frame.addClassName("edit-frame");
-        Div annotations = new Div(findings, comments);
-        annotations.addClassName("edit-remarks");
+        Div annotations = Widgets.box("edit-remarks", findings, comments);
         workspace.addClassName("edit-desk");
         workspace.add(bar, autosave, frame, annotations);
     }
@@ -112,9 +112,7 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
         editor =
                 FileEditorFactory.create(state.selectedFile(), context.people()).orElse(null);
         if (editor == null) {
-            Paragraph none = new Paragraph(t("edit.no-editor"));
-            none.addClassName("empty");
-            frame.add(none);
+            frame.add(Widgets.styled(new Paragraph(t("edit.no-editor")), "empty"));
         } else {
             editor.addClassName("file-editor");
             frame.add(editor);

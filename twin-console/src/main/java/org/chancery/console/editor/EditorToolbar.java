@@ -1,5 +1,7 @@
 package org.chancery.console.editor;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
@@ -86,12 +88,10 @@ class EditorToolbar extends Div {
         kind.setId("new-kind");
         NativeLabel label = new NativeLabel(getTranslation("edit.add.kind"));
         label.setFor("new-kind");
-        Div kindField = new Div(label, kind);
-        kindField.addClassName("ground-field");
+        Div kindField = Widgets.box("ground-field", label, kind);
         LabelledField name = LabelledField.textInput(
                 "new-name", getTranslation("edit.add.name"), getTranslation("edit.add.name.hint"));
-        Paragraph problem = new Paragraph();
-        problem.addClassName("edit-problem");
+        Paragraph problem = Widgets.styled(new Paragraph(), "edit-problem");
         problem.getElement().setAttribute("role", "alert");
         return menu("edit.add", kindField, name, problem, button("edit.add.do", "add-file", () -> {
             DraftFileTemplate template = DraftFileTemplate.valueOf(kind.value());
@@ -110,17 +110,13 @@ class EditorToolbar extends Div {
     }
 
     private NativeDetails menu(String key, Component... content) {
-        NativeDetails menu = new NativeDetails(getTranslation(key), new Div(content));
-        menu.addClassName("edit-menu");
+        NativeDetails menu = Widgets.styled(new NativeDetails(getTranslation(key), new Div(content)), "edit-menu");
         menu.setId(key.replace('.', '-'));
         menu.getElement().setAttribute("name", "edit-menu");
         return menu;
     }
 
     private NativeButton button(String key, String id, Runnable action) {
-        NativeButton button = new NativeButton(getTranslation(key), click -> action.run());
-        button.setId(id);
-        button.addClassNames("action", "primary");
-        return button;
+        return new ActionButton(id, getTranslation(key), action).primary();
     }
 }

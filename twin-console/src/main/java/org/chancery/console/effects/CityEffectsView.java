@@ -1,5 +1,6 @@
 package org.chancery.console.effects;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -35,9 +36,7 @@ public class CityEffectsView extends AbstractConsoleView {
             Engine engine, ObjectProvider<DigitalTwin> twins, DateTimeFormats time, ErrorMessages errors) {
         super("effects.title");
         addClassName("effects");
-        Paragraph lead = new Paragraph(t("effects.lead"));
-        lead.addClassName("lead");
-        add(new H1(t("effects.title")), lead);
+        add(new H1(t("effects.title")), Widgets.lead(t("effects.lead")));
         DigitalTwin twin = twins.getIfAvailable();
         if (twin == null) {
             add(emptyState("effects.no-twin"));
@@ -56,9 +55,7 @@ public class CityEffectsView extends AbstractConsoleView {
     }
 
     private Div emptyState(String key) {
-        Div empty = new Div(new Paragraph(t(key)));
-        empty.addClassName("empty");
-        return empty;
+        return Widgets.emptyState(t(key));
     }
 
     private Paragraph summary(List<Effect> effects) {
@@ -76,14 +73,10 @@ public class CityEffectsView extends AbstractConsoleView {
     private Section effectSection(Effect effect, DigitalTwin twin, DateTimeFormats time) {
         String language = getLocale().getLanguage().equals("en") ? "en" : "zh-CN";
         EffectDirection direction = EffectDirection.of(effect);
-        Span verdict = new Span(t("effects.change." + direction));
-        verdict.addClassName("tag");
+        Span verdict = Widgets.span("tag", t("effects.change." + direction));
         H2 place = new H2(twin.publicName(effect.subject(), language).orElse(t("effects.unnamed")));
-        Anchor receipt = new Anchor("api/receipts/" + effect.leaf(), t("effects.receipt", effect.caseNumber()));
-        receipt.getElement().setAttribute("download", effect.caseNumber() + ".receipt");
-        receipt.setRouterIgnore(true);
-        Paragraph closed = new Paragraph(t("effects.closed", time.dateTime(effect.at(), getLocale())) + " ");
-        closed.addClassName("hint");
+        Anchor receipt = Widgets.downloadLink("api/receipts/" + effect.leaf(), effect.caseNumber() + ".receipt", t("effects.receipt", effect.caseNumber()));
+        Paragraph closed = Widgets.hint(t("effects.closed", time.dateTime(effect.at(), getLocale())) + " ");
         closed.add(receipt);
         Section section = new Section(new Div(place, verdict), new Paragraph(describe(effect, direction)));
         String forecast =

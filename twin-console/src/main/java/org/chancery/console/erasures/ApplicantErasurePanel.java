@@ -1,5 +1,6 @@
 package org.chancery.console.erasures;
 
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
@@ -46,8 +47,7 @@ public class ApplicantErasurePanel extends Section {
                 .toList();
         requests.forEach(one -> body.add(formatter.details(one, getLocale())));
         if (requests.stream().noneMatch(one -> one.person().equals(actor.personId()))) {
-            NativeButton requestButton = new NativeButton(getTranslation("erasure.own.ask"), click -> requestErasure());
-            requestButton.addClassNames("action", "plain");
+            NativeButton requestButton = new ActionButton(getTranslation("erasure.own.ask"), this::requestErasure).plain();
             body.add(new Paragraph(getTranslation("erasure.own.text")), requestButton);
         }
     }

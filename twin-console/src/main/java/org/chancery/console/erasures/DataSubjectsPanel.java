@@ -1,9 +1,9 @@
 package org.chancery.console.erasures;
 
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
@@ -54,9 +54,7 @@ class DataSubjectsPanel extends Section {
         if (person.erased()) {
             return new Div();
         }
-        NativeButton choose = new NativeButton(getTranslation("erasures.request"), click -> openRequestForm(person));
-        choose.addClassNames("action", "plain");
-        return new Div(choose);
+        return new Div(new ActionButton(getTranslation("erasures.request"), () -> openRequestForm(person)).plain());
     }
 
     private void openRequestForm(DataSubject person) {

@@ -1,5 +1,6 @@
 package org.chancery.console.erasures;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
@@ -50,8 +51,7 @@ public final class ErasureFormatter {
      * values.
      */
     Div describePerson(DataSubject person, Locale locale) {
-        Div description = new Div();
-        description.addClassName("entry-fields");
+        Div description = Widgets.box("entry-fields");
         if (person.applicant()) {
             description.add(new Span(message(locale, "erasure.applicant")));
         } else if (person.fields().isEmpty()) {
@@ -157,10 +157,7 @@ public final class ErasureFormatter {
 
     Anchor certificateLink(Progress erasure, Locale locale) {
         String basePath = erasure instanceof Erasure ? "receipts/erasures/" : "receipts/erasures/households/";
-        Anchor link = new Anchor(basePath + erasure.id(), message(locale, "erasure.certificate.get"));
-        link.getElement().setAttribute("download", true);
-        link.setRouterIgnore(true);
-        return link;
+        return Widgets.downloadLink(basePath + erasure.id(), message(locale, "erasure.certificate.get"));
     }
 
     String formatTime(java.time.Instant at, Locale locale) {

@@ -1,5 +1,6 @@
 package org.chancery.console.erasures;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import java.util.LinkedHashMap;
@@ -22,8 +23,7 @@ class ErasureRequestBar extends Div {
         HtmlSelect reason = new HtmlSelect(options);
         reason.getElement().setAttribute("aria-label", getTranslation("erasure.ground"));
         Div errorArea = new Div();
-        NativeButton send = new NativeButton(label);
-        send.addClassNames("action", "primary");
+        NativeButton send = Widgets.styled(new NativeButton(label), "action", "primary");
         send.addClickListener(click -> {
             send.setEnabled(false);
             errorArea.removeAll();
@@ -34,8 +34,6 @@ class ErasureRequestBar extends Div {
                 send.setEnabled(true);
             }
         });
-        Div bar = new Div(reason, send);
-        bar.addClassName("search-bar");
-        add(errorArea, bar);
+        add(errorArea, Widgets.box("search-bar", reason, send));
     }
 }

@@ -1,5 +1,7 @@
 package org.chancery.console.erasures;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Key;
 import com.vaadin.flow.component.UI;
@@ -76,8 +78,7 @@ public class ErasuresView extends AbstractConsoleView implements BeforeEnterObse
         this.time = time;
         this.formatter = formatter;
         addClassNames("wide", "erasures");
-        Paragraph lead = new Paragraph(t("erasures.lead"));
-        lead.addClassName("lead");
+        Paragraph lead = Widgets.lead(t("erasures.lead"));
         add(new H1(t("erasures.title")), lead, searchBar(number, t("erasures.persons.go"), "case"));
         twin.ifPresent(city -> add(searchBar(device, t("households.go"), "device")));
         add(detail, new H2(t("erasures.all")), new UnavailableShardsBanner(shards, live), list);
@@ -86,11 +87,8 @@ public class ErasuresView extends AbstractConsoleView implements BeforeEnterObse
 
     private static Div searchBar(TextField field, String label, String parameter) {
         field.addKeyPressListener(Key.ENTER, pressed -> navigate(parameter, field.getValue()));
-        NativeButton go = new NativeButton(label, click -> navigate(parameter, field.getValue()));
-        go.addClassName("action");
-        Div bar = new Div(field, go);
-        bar.addClassName("search-bar");
-        return bar;
+        NativeButton go = new ActionButton(label, () -> navigate(parameter, field.getValue()));
+        return Widgets.box("search-bar", field, go);
     }
 
     static void navigate(String parameter, String value) {
@@ -135,9 +133,7 @@ public class ErasuresView extends AbstractConsoleView implements BeforeEnterObse
                 .or(() -> twin.flatMap(city -> households().findErasure(CurrentUser.actor(), selectedId)))
                 .ifPresent(this::showDecision);
         if (all.isEmpty()) {
-            Div empty = new Div(new Paragraph(t("erasures.none")));
-            empty.addClassName("empty");
-            list.add(empty);
+            list.add(Widgets.emptyState(t("erasures.none")));
             return;
         }
         DataTable rows = new DataTable(

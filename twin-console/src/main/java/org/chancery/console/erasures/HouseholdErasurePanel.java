@@ -1,9 +1,9 @@
 package org.chancery.console.erasures;
 
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
@@ -85,9 +85,7 @@ class HouseholdErasurePanel extends Section {
         if (tenancy.erased()) {
             return new Span("–");
         }
-        NativeButton choose = new NativeButton(getTranslation("erasures.request"), click -> openRequestForm(tenancy));
-        choose.addClassNames("action", "plain");
-        return choose;
+        return new ActionButton(getTranslation("erasures.request"), () -> openRequestForm(tenancy)).plain();
     }
 
     private void openRequestForm(Tenancy tenancy) {

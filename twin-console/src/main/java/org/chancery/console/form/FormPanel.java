@@ -1,5 +1,6 @@
 package org.chancery.console.form;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -42,8 +43,7 @@ public class FormPanel extends Div {
         addClassName("form-panel");
         form.show(schema, values, texts, false);
         form.onSubmit(submission -> handleSubmission(submission, onSubmit));
-        submitButton = new NativeButton(button);
-        submitButton.addClassNames("action", "primary");
+        submitButton = Widgets.styled(new NativeButton(button), "action", "primary");
         submitButton.addClickListener(click -> {
             submitButton.setEnabled(false);
             form.submit();

@@ -1,5 +1,6 @@
 package org.chancery.console.form;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HasComponents;
@@ -45,8 +46,7 @@ public class TaskDraftControl extends Component implements HasComponents {
         this.time = time;
         this.detail = detail;
         savedDraft = documents.findDraft(CurrentUser.actor(), detail.task().id());
-        NativeButton save = new NativeButton(getTranslation("draft.save"));
-        save.addClassName("action");
+        NativeButton save = Widgets.styled(new NativeButton(getTranslation("draft.save")), "action");
         Span state = new Span();
         state.getElement().setAttribute("role", "status");
         add(save, state);

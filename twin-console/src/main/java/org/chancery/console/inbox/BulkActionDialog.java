@@ -1,5 +1,7 @@
 package org.chancery.console.inbox;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.engine.DaemonThreads;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlContainer;
@@ -165,7 +167,7 @@ class BulkActionDialog extends HtmlContainer {
         inputArea.removeAll();
         show();
         Consumer<Integer> progress = addProgressBar("inbox.bulk.progress", bulk.remaining());
-        NativeButton stop = actionButton("bulk-stop", formatter.t("inbox.bulk.stop"), () -> stopped.set(true));
+        NativeButton stop = new ActionButton("bulk-stop", formatter.t("inbox.bulk.stop"), () -> stopped.set(true));
         buttons.add(stop);
         stop.focus();
         runInBackground(
@@ -227,7 +229,7 @@ class BulkActionDialog extends HtmlContainer {
             buttons.add(primaryButton(formatter.t("inbox.bulk.resume"), () -> run(bulk, undoable)));
         }
         if (undoable && bulk.done() > 0) {
-            buttons.add(actionButton("bulk-undo", formatter.t("inbox.bulk.undo"), () -> {
+            buttons.add(new ActionButton("bulk-undo", formatter.t("inbox.bulk.undo"), () -> {
                 title.setText(formatter.t("inbox.bulk.undo.title"));
                 run(bulk.undo(), false);
             }));
@@ -244,8 +246,7 @@ class BulkActionDialog extends HtmlContainer {
                 .forEach(one -> byReason.computeIfAbsent(
                                 errors.text(one.error(), formatter.locale()), reason -> new ArrayList<>())
                         .add(one.task()));
-        Div reasons = new Div();
-        reasons.addClassName("bulk-reasons");
+        Div reasons = Widgets.box("bulk-reasons");
         byReason.forEach((reason, tasks) -> {
             UnorderedList cases = new UnorderedList();
             tasks.stream()
@@ -266,25 +267,14 @@ class BulkActionDialog extends HtmlContainer {
     }
 
     private static Paragraph strong(String text) {
-        Paragraph strong = new Paragraph(text);
-        strong.addClassName("bulk-sum");
-        return strong;
+        return Widgets.styled(new Paragraph(text), "bulk-sum");
     }
 
     private NativeButton closeButton(String key) {
-        return actionButton("bulk-close", formatter.t(key), () -> getElement().callJsFunction("close"));
+        return new ActionButton("bulk-close", formatter.t(key), () -> getElement().callJsFunction("close"));
     }
 
     private static NativeButton primaryButton(String text, Runnable action) {
-        NativeButton button = actionButton("bulk-go", text, action);
-        button.addClassName("primary");
-        return button;
-    }
-
-    private static NativeButton actionButton(String id, String text, Runnable action) {
-        NativeButton button = new NativeButton(text, click -> action.run());
-        button.setId(id);
-        button.addClassName("action");
-        return button;
+        return new ActionButton("bulk-go", text, action).primary();
     }
 }

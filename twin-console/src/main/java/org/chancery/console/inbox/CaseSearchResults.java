@@ -1,7 +1,7 @@
 package org.chancery.console.inbox;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.H2;
-import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.RouterLink;
@@ -36,7 +36,7 @@ final class CaseSearchResults extends Section {
         List<Summary> found = inboxService.searchCases(CurrentUser.actor(), search);
         add(new H2(formatter.t("inbox.cases")));
         if (found.isEmpty()) {
-            add(note(formatter.t("inbox.cases.none")));
+            add(Widgets.muted(formatter.t("inbox.cases.none")));
             return;
         }
         DataTable rows = DataTable.translated("inbox.cases", "case.number", "case.subject", "case.status");
@@ -47,13 +47,7 @@ final class CaseSearchResults extends Section {
         }
         add(rows);
         if (found.size() == InboxService.MAX_SEARCH_RESULTS) {
-            add(note(formatter.t("inbox.cases.most", InboxService.MAX_SEARCH_RESULTS)));
+            add(Widgets.muted(formatter.t("inbox.cases.most", InboxService.MAX_SEARCH_RESULTS)));
         }
-    }
-
-    private static Paragraph note(String text) {
-        Paragraph note = new Paragraph(text);
-        note.addClassName("muted");
-        return note;
     }
 }

@@ -1,5 +1,7 @@
 package org.chancery.console.inbox;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import java.util.ArrayList;
@@ -53,18 +55,11 @@ class InboxFilterForm extends Div {
                         .noneMatch(jurisdiction -> jurisdiction.field().equals(column.key())))
                 .forEach(column -> addConditionFields(column, filter));
         LabelledField sort = addSortField(location.sort(), columns.values());
-        NativeButton apply = new NativeButton(
-                formatter.t("inbox.form.apply"),
-                click -> navigate.accept(location.withFilter(
+        NativeButton apply = new ActionButton("filter-apply", formatter.t("inbox.form.apply"), () -> navigate.accept(location.withFilter(
                         filter.withService(service.value(), step.value(), conditions()),
                         InboxLocation.parseSort(sort.value()))));
-        apply.setId("filter-apply");
-        apply.addClassName("action");
         fields.addClassName("inbox-fields");
-        Div buttons = new Div(
-                apply,
-                location.withFilter(Filter.of(filter.whose()), Sort.URGENCY).link(formatter.t("inbox.filter.clear")));
-        buttons.addClassName("inbox-buttons");
+        Div buttons = Widgets.box("inbox-buttons", apply, location.withFilter(Filter.of(filter.whose()), Sort.URGENCY).link(formatter.t("inbox.filter.clear")));
         add(fields, buttons);
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.console.inbox;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Nav;
 import com.vaadin.flow.component.html.Span;
@@ -83,16 +84,14 @@ class InboxQuickFilters extends Div {
     }
 
     private Nav addNav(String key, String style) {
-        Nav nav = new Nav();
-        nav.addClassNames("chips", style);
+        Nav nav = Widgets.styled(new Nav(), "chips", style);
         nav.getElement().setAttribute("aria-label", formatter.t(key));
         add(nav);
         return nav;
     }
 
     private RouterLink chip(String id, String text, InboxLocation to, InboxLocation current) {
-        Span count = new Span();
-        count.addClassName("chip-count");
+        Span count = Widgets.styled(new Span(), "chip-count");
         counters.add(new FilterCounter(to.filter(), count));
         RouterLink link = to.withSelection(TaskSelection.NONE).link("");
         link.setId(id);

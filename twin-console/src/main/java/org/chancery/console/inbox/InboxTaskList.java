@@ -1,5 +1,7 @@
 package org.chancery.console.inbox;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
@@ -78,16 +80,12 @@ class InboxTaskList extends Div {
         reloadButton.setId("inbox-news");
         reloadButton.addClassName("link");
         reloadButton.addClickListener(click -> listener.onReload());
-        Div status = new Div(count, reloadButton);
-        status.addClassName("inbox-status");
+        Div status = Widgets.box("inbox-status", count, reloadButton);
         status.getElement().setAttribute("role", "status").setAttribute("aria-atomic", "false");
         bar.addClassName("bulk-bar");
         bar.add(selectAll);
         for (BulkTaskOperation.Action action : BulkTaskOperation.Action.values()) {
-            NativeButton button =
-                    new NativeButton(formatter.t("inbox.bulk." + action), click -> listener.onBulkAction(action));
-            button.setId("bulk-" + action.name().toLowerCase(Locale.ROOT));
-            button.addClassName("action");
+            NativeButton button = new ActionButton("bulk-" + action.name().toLowerCase(Locale.ROOT), formatter.t("inbox.bulk." + action), () -> listener.onBulkAction(action));
             bulkButtons.add(button);
             bar.add(button);
         }
@@ -123,8 +121,7 @@ class InboxTaskList extends Div {
     }
 
     private UnorderedList items() {
-        UnorderedList items = new UnorderedList(rows.toArray(ListItem[]::new));
-        items.addClassName("task-list");
+        UnorderedList items = Widgets.styled(new UnorderedList(rows.toArray(ListItem[]::new)), "task-list");
         items.getElement().setAttribute("aria-label", formatter.t("inbox.tasks"));
         return items;
     }
@@ -132,8 +129,7 @@ class InboxTaskList extends Div {
     private Div emptyState() {
         Filter filter = location.filter();
         Filter unfiltered = Filter.of(filter.whose());
-        Div empty = new Div();
-        empty.addClassName("empty");
+        Div empty = Widgets.box("empty");
         if (!staff) {
             empty.add(new Paragraph(formatter.t("inbox.asked.none")));
         } else if (filter.equals(unfiltered)) {
@@ -147,8 +143,7 @@ class InboxTaskList extends Div {
     }
 
     private Nav pager(int total) {
-        Nav pager = new Nav();
-        pager.addClassName("pager");
+        Nav pager = Widgets.styled(new Nav(), "pager");
         pager.getElement().setAttribute("aria-label", formatter.t("inbox.pages"));
         if (location.page() > 1) {
             pager.add(pageLink("inbox.page.previous", location.page() - 1));

@@ -1,5 +1,6 @@
 package org.chancery.console.inbox;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.RouterLink;
@@ -122,8 +123,6 @@ class InboxTaskRow extends ListItem {
     }
 
     private static Span span(String style, String text) {
-        Span span = new Span(text);
-        span.addClassName(style);
-        return span;
+        return Widgets.styled(new Span(text), style);
     }
 }

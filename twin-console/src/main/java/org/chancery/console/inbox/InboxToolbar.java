@@ -1,5 +1,6 @@
 package org.chancery.console.inbox;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.dom.Element;
@@ -41,8 +42,7 @@ class InboxToolbar extends Div {
         filterSection.setId("inbox-narrow");
         saveSection.setId("inbox-keep");
         saveSection.setSummaryText(formatter.t("inbox.save"));
-        Div sections = new Div(filterSection, saveSection);
-        sections.addClassName("inbox-folded");
+        Div sections = Widgets.box("inbox-folded", filterSection, saveSection);
         getElement().appendChild(searchForm());
         add(links, sections, feedback);
     }

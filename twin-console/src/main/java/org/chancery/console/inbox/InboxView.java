@@ -1,10 +1,11 @@
 package org.chancery.console.inbox;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.BeforeEnterEvent;
@@ -81,12 +82,9 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
         cases = new CaseSearchResults(inboxService, formatter);
         back = location.link(t("inbox.back"));
         back.addClassName("back");
-        Div left = new Div(toolbar, list, cases);
-        left.addClassNames("inbox-list", "dense");
-        Div right = new Div(back, detail);
-        right.addClassName("inbox-detail");
-        Div both = new Div(left, right);
-        both.addClassName("master-detail");
+        Div left = Widgets.styled(new Div(toolbar, list, cases), "inbox-list", "dense");
+        Div right = Widgets.box("inbox-detail", back, detail);
+        Div both = Widgets.box("master-detail", left, right);
         feedback.addClassName("inbox-said");
         addClassNames("wide", "inbox");
         add(header(), new UnavailableShardsBanner(shards, live), feedback, both);
@@ -104,14 +102,13 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
     }
 
     private Div header() {
-        Div header = new Div(new H1(t(titleKey())));
-        header.addClassName("inbox-head");
+        Div header = Widgets.box("inbox-head", new H1(t(titleKey())));
         if (staff) {
-            NativeButton next = new NativeButton(t("inbox.next"), click -> {
+            ActionButton next = new ActionButton(t("inbox.next"), () -> {
                 feedback.removeAll();
                 openNextTask();
             });
-            next.addClassNames("action", "primary");
+            next.primary();
             next.setId("inbox-next");
             next.getElement().setAttribute("data-key", "next");
             NativeDetails order = new NativeDetails(t("inbox.next.order"), new Paragraph(t("inbox.next.order.text")));

@@ -1,5 +1,7 @@
 package org.chancery.console.inbox;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
@@ -42,21 +44,13 @@ class SaveFilterForm extends Div {
                 formatter.t("inbox.save.own"),
                 choices.departments(),
                 formatter::department);
-        Div fields = new Div(name, group);
-        fields.addClassName("inbox-fields");
-        NativeButton save = new NativeButton(
-                formatter.t("inbox.save.do"),
-                click -> execute(
+        Div fields = Widgets.box("inbox-fields", name, group);
+        NativeButton save = new ActionButton("save-do", formatter.t("inbox.save.do"), () -> execute(
                         () -> inboxService.saveFilter(
                                 CurrentUser.actor(), name.value(), group.value(), filter, location.sort()),
                         formatter.t("inbox.save.done", name.value())));
-        save.setId("save-do");
-        save.addClassName("action");
-        Paragraph summary = new Paragraph(
-                formatter.t("inbox.save.what", String.join(" · ", formatter.describeFilter(filter, choices))));
-        summary.addClassName("muted");
-        Div buttons = new Div(save);
-        buttons.addClassName("inbox-buttons");
+        Paragraph summary = Widgets.muted(formatter.t("inbox.save.what", String.join(" · ", formatter.describeFilter(filter, choices))));
+        Div buttons = Widgets.box("inbox-buttons", save);
         for (SavedFilter one : saved.stream().filter(SavedFilter::removable).toList()) {
             NativeButton remove = new NativeButton(
                     formatter.t("inbox.save.remove", one.name()),

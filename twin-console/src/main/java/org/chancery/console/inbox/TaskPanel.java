@@ -1,5 +1,6 @@
 package org.chancery.console.inbox;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -52,8 +53,7 @@ class TaskPanel extends Div {
         Div work = new Div(feedback, assigneeBar(task), handover, form(detail));
         Div sidebar = context.sidebar(task);
         work.addClassName("task-work");
-        Div both = new Div(work, sidebar);
-        both.addClassName("task-columns");
+        Div both = Widgets.box("task-columns", work, sidebar);
         add(header(task), context.slaPanels.create(task), sidebarLink(sidebar), both);
     }
 
@@ -72,13 +72,9 @@ class TaskPanel extends Div {
     private Div header(UserTaskService.Task task) {
         RouterLink number = new RouterLink(task.caseNumber(), CaseView.class, task.caseNumber());
         number.addClassName("case-number");
-        Paragraph caption = new Paragraph(number);
-        caption.addClassName("caption");
-        Span about = new Span(task.title());
-        about.addClassName("task-subject");
-        Div header = new Div(caption, new H2(name(task)), about);
-        header.addClassName("task-head");
-        return header;
+        Paragraph caption = Widgets.styled(new Paragraph(number), "caption");
+        Span about = Widgets.styled(new Span(task.title()), "task-subject");
+        return Widgets.box("task-head", caption, new H2(name(task)), about);
     }
 
     private String name(UserTaskService.Task task) {
@@ -108,10 +104,8 @@ class TaskPanel extends Div {
 
     /** Shows the assignee, with a button to claim or release the task. */
     private Div assigneeBar(UserTaskService.Task task) {
-        Span assignee = new Span(context.assigneeLabel(task, getLocale()));
-        assignee.addClassName("task-holder");
-        Div bar = new Div(assignee);
-        bar.addClassName("holding");
+        Span assignee = Widgets.styled(new Span(context.assigneeLabel(task, getLocale())), "task-holder");
+        Div bar = Widgets.box("holding", assignee);
         if (task.assignee().isEmpty() && !handling.barred()) {
             NativeButton claim = button(
                     "inbox.task.claim", () -> context.engine.tasks().claim(CurrentUser.actor(), task.id()), "primary");
@@ -127,8 +121,7 @@ class TaskPanel extends Div {
     }
 
     private NativeButton button(String key, Runnable action, String style) {
-        NativeButton button = new NativeButton(getTranslation(key));
-        button.addClassNames("action", style);
+        NativeButton button = Widgets.styled(new NativeButton(getTranslation(key)), "action", style);
         button.addClickListener(click -> {
             button.setEnabled(false);
             try {

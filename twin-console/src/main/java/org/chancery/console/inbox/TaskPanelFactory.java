@@ -1,5 +1,6 @@
 package org.chancery.console.inbox;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import java.util.List;
@@ -71,8 +72,7 @@ public final class TaskPanelFactory {
 
     /** Creates the sidebar of a task form: the case's diagram, documents, comments and history. */
     Div sidebar(UserTaskService.Task task) {
-        Div sidebar = new Div();
-        sidebar.addClassName("task-beside");
+        Div sidebar = Widgets.box("task-beside");
         if (!task.caseNumber().isEmpty()) {
             CaseProgressPanel progress = new CaseProgressPanel(engine, texts, time, people, live, task.caseNumber());
             modules.forEach(module -> sidebar.add(module.taskPanels(task.caseNumber())));

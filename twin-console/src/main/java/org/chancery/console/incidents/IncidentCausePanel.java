@@ -1,5 +1,7 @@
 package org.chancery.console.incidents;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -36,7 +38,7 @@ class IncidentCausePanel extends Div {
     private final H1 title = new H1(getTranslation("incidents.title"));
     private final Div feedback = new Div();
     private final Div details = new Div();
-    private final Div buttons = ProcessAdminContext.styled(new Div(), "links", "acts");
+    private final Div buttons = Widgets.styled(new Div(), "links", "acts");
     private final Div formArea = new Div();
     private final Div list = new Div();
     private final Div content = new Div();
@@ -73,17 +75,13 @@ class IncidentCausePanel extends Div {
                 .findFirst()
                 .flatMap(first -> context.adminService().stackTrace(CurrentUser.actor(), first.id()))
                 .ifPresent(trace -> {
-                    Pre lines = ProcessAdminContext.styled(new Pre(trace), "long-list");
+                    Pre lines = Widgets.styled(new Pre(trace), "long-list");
                     lines.getElement().setAttribute("tabindex", "0");
                     details.add(new NativeDetails(t("incidents.trace"), lines));
                 });
         if (buttons.getComponentCount() == 0 && cause.source() != Source.MESSAGE) {
-            buttons.add(ProcessAdminContext.styled(
-                    ProcessAdminContext.actionButton(
-                            t("incidents.retry-all"),
-                            () -> new BatchLauncher(context, formArea)
-                                    .open(Request.retry(id), cause.service(), cause.definitionId())),
-                    "primary"));
+            buttons.add(new ActionButton(t("incidents.retry-all"), () -> new BatchLauncher(context, formArea)
+                                    .open(Request.retry(id), cause.service(), cause.definitionId())).primary());
         }
         showIncidents(cause, incidents);
     }
@@ -100,7 +98,7 @@ class IncidentCausePanel extends Div {
                     context.personName(note.by(), this) + " · " + context.time().dateTime(note.at(), locale);
             all.addItem(
                     t("incidents.note"),
-                    new Div(new Div(note.text()), ProcessAdminContext.styled(new Span(by), "muted")));
+                    new Div(new Div(note.text()), Widgets.styled(new Span(by), "muted")));
         });
         return all;
     }
@@ -109,8 +107,7 @@ class IncidentCausePanel extends Div {
         DataTable rows =
                 DataTable.translated("incidents.cases", "case.number", "incidents.since", "act.column");
         for (Incident incident : incidents) {
-            NativeButton retry = ProcessAdminContext.styled(
-                    new NativeButton(t("act.retry"), click -> openRetryForm(incident)), "link");
+            NativeButton retry = Widgets.styled(new NativeButton(t("act.retry"), click -> openRetryForm(incident)), "link");
             retry.setAriaLabel(t("act.retry.of", incident.caseNumber()));
             rows.addRow(
                     ProcessAdminContext.caseLink(incident.caseNumber()),
@@ -143,7 +140,7 @@ class IncidentCausePanel extends Div {
         LabelledField text = LabelledField.reasonInput(
                 "cause-note", t("incidents.note.text"), t("incidents.note.hint"), "", typed -> {});
         Div result = new Div();
-        NativeButton save = ProcessAdminContext.actionButton(t("incidents.note.keep"), () -> {
+        NativeButton save = new ActionButton(t("incidents.note.keep"), () -> {
             result.removeAll();
             try {
                 context.adminService().saveNote(CurrentUser.actor(), id, text.value());
@@ -154,7 +151,7 @@ class IncidentCausePanel extends Div {
                 result.add(context.errors().banner(error, t("act.not-done"), getLocale()));
             }
         });
-        return ProcessAdminContext.styled(new Div(new H2(t("incidents.note")), result, text, save), "cause-note");
+        return Widgets.box("cause-note", new H2(t("incidents.note")), result, text, save);
     }
 
     private String t(String key, Object... parameters) {

@@ -1,5 +1,6 @@
 package org.chancery.console.incidents;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -50,7 +51,7 @@ public class IncidentsView extends AbstractConsoleView implements BeforeEnterObs
     }
 
     private void showCause(String id) {
-        header.add(ProcessAdminContext.styled(new Anchor("incidents", t("incidents.title")), "back"));
+        header.add(Widgets.styled(new Anchor("incidents", t("incidents.title")), "back"));
         IncidentCausePanel panel = new IncidentCausePanel(context, id);
         content.add(panel);
         refresh = panel::refresh;
@@ -58,7 +59,7 @@ public class IncidentsView extends AbstractConsoleView implements BeforeEnterObs
 
     private void showAll() {
         header.add(
-                new H1(t("incidents.title")), ProcessAdminContext.styled(new Paragraph(t("incidents.lead")), "lead"));
+                new H1(t("incidents.title")), Widgets.lead(t("incidents.lead")));
         rendered = Optional.empty();
         refresh = this::refreshList;
         refreshList();
@@ -72,7 +73,7 @@ public class IncidentsView extends AbstractConsoleView implements BeforeEnterObs
         rendered = Optional.of(causes);
         content.removeAll();
         if (causes.isEmpty()) {
-            content.add(ProcessAdminContext.styled(new Div(new Paragraph(t("incidents.none"))), "empty"));
+            content.add(Widgets.emptyState(t("incidents.none")));
             return;
         }
         DataTable rows = DataTable.translated("incidents.title", "incidents.step", "incidents.count", "incidents.failure", "incidents.last");
@@ -85,13 +86,12 @@ public class IncidentsView extends AbstractConsoleView implements BeforeEnterObs
                 ProcessAdminContext.url("incidents", "cause", cause.id()),
                 context.elementName(cause.definitionId(), cause.element(), getLocale()));
         Div failure = new Div(new Div(t("incidents.source." + cause.source())), new Code(cause.failure()));
-        cause.note().ifPresent(note -> failure.add(ProcessAdminContext.styled(new Paragraph(note.text()), "inset")));
+        cause.note().ifPresent(note -> failure.add(Widgets.styled(new Paragraph(note.text()), "inset")));
         rows.addRow(
                 new Div(
                         step,
-                        ProcessAdminContext.styled(
-                                new Div(context.serviceTitle(cause.service(), getLocale())), "muted")),
-                ProcessAdminContext.styled(text(t("batch.number", cause.count())), "stuck-count"),
+                        Widgets.styled(new Div(context.serviceTitle(cause.service(), getLocale())), "muted")),
+                Widgets.styled(text(t("batch.number", cause.count())), "stuck-count"),
                 failure,
                 text(context.time().dateTime(cause.last(), getLocale())));
     }

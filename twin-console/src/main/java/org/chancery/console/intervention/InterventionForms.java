@@ -1,5 +1,6 @@
 package org.chancery.console.intervention;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Code;
@@ -73,7 +74,7 @@ record InterventionForms(
                                 new Modification(caseState.tokens(), cancel.selectedValues(), start.selectedValues()),
                                 reason),
                 new Paragraph(t("intervene.move.text")),
-                ProcessAdminContext.styled(new Div(cancel, start), "side-by-side"),
+                Widgets.box("side-by-side", cancel, start),
                 new KeyValueList()
                         .addItem(t("intervene.before"), names(caseState.tokens()))
                         .addItem(t("intervene.after"), after),
@@ -97,7 +98,7 @@ record InterventionForms(
     }
 
     private Paragraph deviationWarning() {
-        return ProcessAdminContext.styled(new Paragraph(t("intervene.deviation")), "inset");
+        return Widgets.styled(new Paragraph(t("intervene.deviation")), "inset");
     }
 
     private void open(String title, Consumer<Reason> action, Component... content) {

@@ -1,5 +1,7 @@
 package org.chancery.console.intervention;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -53,7 +55,7 @@ public class InterventionView extends AbstractConsoleView implements BeforeEnter
         super("intervene.title");
         this.context = context;
         addClassNames("wide", "workshop");
-        add(header, feedback, ProcessAdminContext.styled(new Div(diagram), "diagram-place"), status, formArea, below);
+        add(header, feedback, Widgets.box("diagram-place", diagram), status, formArea, below);
         live.subscribe(this, this::refresh);
     }
 
@@ -66,8 +68,8 @@ public class InterventionView extends AbstractConsoleView implements BeforeEnter
         shown = Optional.empty();
         List.of(header, feedback, formArea).forEach(Div::removeAll);
         header.add(
-                ProcessAdminContext.styled(new Anchor("case/" + number, t("intervene.back")), "back"),
-                ProcessAdminContext.styled(new Paragraph(number), "caption", "case-number"),
+                Widgets.styled(new Anchor("case/" + number, t("intervene.back")), "back"),
+                Widgets.styled(new Paragraph(number), "caption", "case-number"),
                 new H1(t("intervene.title")));
         refresh();
     }
@@ -115,7 +117,7 @@ public class InterventionView extends AbstractConsoleView implements BeforeEnter
     private void showStatus(ExecutionState caseState, InterventionForms forms) {
         String state = caseState.ended() ? "ended" : caseState.suspended() ? "suspended" : "running";
         KeyValueList details = new KeyValueList()
-                .addItem(t("batch.state"), ProcessAdminContext.styled(text(t("intervene.state." + state)), "tag"))
+                .addItem(t("batch.state"), Widgets.styled(text(t("intervene.state." + state)), "tag"))
                 .addItem(t("batch.version"), String.valueOf(caseState.version()));
         status.removeAll();
         status.add(details);
@@ -126,16 +128,16 @@ public class InterventionView extends AbstractConsoleView implements BeforeEnter
         for (Incident incident : caseState.incidents()) {
             Component retry = incident.source() == Source.MESSAGE
                     ? text(t("incidents.by-itself"))
-                    : ProcessAdminContext.actionButton(t("act.retry"), () -> forms.retry(incident));
+                    : new ActionButton(t("act.retry"), () -> forms.retry(incident));
             status.add(MessageBanner.problem(t("incidents.at", forms.names(List.of(incident.element()))), "", retry));
         }
-        Div buttons = ProcessAdminContext.styled(new Div(), "links", "acts");
+        Div buttons = Widgets.styled(new Div(), "links", "acts");
         if (!caseState.suspended()) {
             buttons.add(
-                    ProcessAdminContext.actionButton(t("intervene.move"), forms::move),
-                    ProcessAdminContext.actionButton(t("intervene.restart"), forms::restart));
+                    new ActionButton(t("intervene.move"), forms::move),
+                    new ActionButton(t("intervene.restart"), forms::restart));
         }
-        buttons.add(ProcessAdminContext.actionButton(
+        buttons.add(new ActionButton(
                 t(caseState.suspended() ? "intervene.resume" : "intervene.suspend"), forms::toggleSuspension));
         status.add(buttons);
     }
@@ -163,8 +165,8 @@ public class InterventionView extends AbstractConsoleView implements BeforeEnter
                     new Code(variable.value().isEmpty() ? "–" : variable.value()),
                     variable.lock()
                             .<Component>map(
-                                    lock -> ProcessAdminContext.styled(text(t("intervene.lock." + lock)), "muted"))
-                            .orElse(ProcessAdminContext.styled(edit, "link")));
+                                    lock -> Widgets.styled(text(t("intervene.lock." + lock)), "muted"))
+                            .orElse(Widgets.styled(edit, "link")));
         }
         return rows;
     }

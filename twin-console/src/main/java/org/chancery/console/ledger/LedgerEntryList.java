@@ -1,5 +1,6 @@
 package org.chancery.console.ledger;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
@@ -68,8 +69,7 @@ class LedgerEntryList extends Div {
             return;
         }
         ledger.leaves(start, end).reversed().forEach(leaf -> add(entry(leaf)));
-        Div pager = new Div();
-        pager.addClassName("pager");
+        Div pager = Widgets.box("pager");
         if (end < size) {
             pager.add(link("ledger.entries.newest", Map.of()));
         }
@@ -100,12 +100,9 @@ class LedgerEntryList extends Div {
 
     private NativeDetails entry(Leaf leaf) {
         String text = new String(leaf.publicPart(), StandardCharsets.UTF_8);
-        Span index = new Span(String.valueOf(leaf.index()));
-        index.addClassName("entry-index");
-        Span kind = new Span();
-        kind.addClassName("entry-kind");
-        Span description = new Span();
-        description.addClassName("entry-what");
+        Span index = Widgets.span("entry-index", String.valueOf(leaf.index()));
+        Span kind = Widgets.styled(new Span(), "entry-kind");
+        Span description = Widgets.styled(new Span(), "entry-what");
         try {
             JsonNode json = JSON.readTree(text);
             kind.setText(getTranslation("entry." + json.path("kind").asString("other")));
@@ -114,10 +111,8 @@ class LedgerEntryList extends Div {
         } catch (JacksonException notJson) {
             kind.setText(getTranslation("entry.other")); // show the raw text
         }
-        Div line = new Div(index, kind, description);
-        line.addClassName("entry-line");
-        Pre pre = new Pre(text);
-        pre.addClassName("note");
+        Div line = Widgets.box("entry-line", index, kind, description);
+        Pre pre = Widgets.styled(new Pre(text), "note");
         pre.getElement().setAttribute("tabindex", "0");
         return new NativeDetails(line, pre);
     }

@@ -1,5 +1,6 @@
 package org.chancery.console.ledger;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -59,9 +60,7 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
         this.texts = texts;
         this.time = time;
         addClassName("wide");
-        Paragraph lead = new Paragraph(t("ledger.lead"));
-        lead.addClassName("lead");
-        add(new H1(t("ledger.title")), lead, shardSelector, status, entries);
+        add(new H1(t("ledger.title")), Widgets.lead(t("ledger.lead")), shardSelector, status, entries);
         live.subscribe(this, this::refresh);
     }
 
@@ -107,9 +106,7 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
         details.addItem(t("ledger.root"), shortHash(ledgerStatus.head()));
         status.add(details);
         if (ledgerStatus.singleMachine()) {
-            Paragraph machine = new Paragraph(t("ledger.onemachine"));
-            machine.addClassName("inset");
-            status.add(machine);
+            status.add(Widgets.styled(new Paragraph(t("ledger.onemachine")), "inset"));
         }
         status.add(
                 new H2(t("ledger.voters")),
@@ -149,8 +146,7 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
     }
 
     private Div checkpointSection(Checkpoint checkpoint) {
-        Pre note = new Pre(checkpoint.note());
-        note.addClassName("note");
+        Pre note = Widgets.styled(new Pre(checkpoint.note()), "note");
         note.getElement().setAttribute("tabindex", "0");
         Paragraph at = new Paragraph(t(
                 "ledger.checkpoint.at",
@@ -160,9 +156,7 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
         raw.setRouterIgnore(true);
         Anchor key = new Anchor(shard.logFileUrl("log.vkey"), t("ledger.key.raw"));
         key.setRouterIgnore(true);
-        Div links = new Div(raw, key);
-        links.addClassName("links");
-        return new Div(new H2(t("ledger.checkpoint")), at, note, links);
+        return new Div(new H2(t("ledger.checkpoint")), at, note, Widgets.box("links", raw, key));
     }
 
     private void showEntries() {

@@ -1,5 +1,6 @@
 package org.chancery.console.migration;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
@@ -35,11 +36,9 @@ class MigrationMappingTable extends Div {
                             ? new Span(mapping.target().map(this::targetName).orElse("–"))
                             : targetSelect(mapping, name),
                     mapping.obstacle()
-                            .map(code -> ProcessAdminContext.styled(
-                                    new Span(context.errorMessage(code, from, mapping.element(), getLocale())),
-                                    "blocks"))
+                            .map(code -> Widgets.styled(new Span(context.errorMessage(code, from, mapping.element(), getLocale())), "blocks"))
                             .orElseGet(() ->
-                                    ProcessAdminContext.styled(new Span(getTranslation("migration.fits")), "fits")));
+                                    Widgets.span("fits", getTranslation("migration.fits"))));
         }
         add(rows);
     }
@@ -59,6 +58,6 @@ class MigrationMappingTable extends Div {
                     return Request.migration(request.subject(), request.from(), request.to(), overrides);
                 });
         select.getElement().setAttribute("aria-label", getTranslation("migration.becomes.of", name));
-        return ProcessAdminContext.styled(new Div(select), "ground-field");
+        return Widgets.box("ground-field", select);
     }
 }

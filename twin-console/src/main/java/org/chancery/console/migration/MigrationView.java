@@ -1,5 +1,7 @@
 package org.chancery.console.migration;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -52,12 +54,11 @@ public class MigrationView extends AbstractConsoleView implements BeforeEnterObs
         this.context = context;
         addClassNames("wide", "workshop");
         add(
-                ProcessAdminContext.styled(new Anchor("versions", t("versions.title")), "back"),
+                Widgets.styled(new Anchor("versions", t("versions.title")), "back"),
                 title,
                 new H2(t("migration.step.versions")),
                 target,
-                ProcessAdminContext.styled(
-                        new Div(new Div(beforeName, before), new Div(afterName, after)), "side-by-side"),
+                Widgets.box("side-by-side", new Div(beforeName, before), new Div(afterName, after)),
                 new H2(t("migration.step.mapping")),
                 new Paragraph(t("migration.mapping.text")),
                 mapping,
@@ -135,16 +136,12 @@ public class MigrationView extends AbstractConsoleView implements BeforeEnterObs
                 List.of());
         mapping.add(
                 mappings.isEmpty()
-                        ? ProcessAdminContext.styled(new Div(new Paragraph(t("migration.no-cases"))), "empty")
+                        ? Widgets.emptyState(t("migration.no-cases"))
                         : new MigrationMappingTable(context, request, from, to, mappings));
         preview.add(
                 blocked.isEmpty()
-                        ? ProcessAdminContext.styled(
-                                ProcessAdminContext.actionButton(
-                                        t("migration.preview"),
-                                        () -> new BatchLauncher(context, formArea)
-                                                .open(request, request.subject(), from)),
-                                "primary")
+                        ? new ActionButton(t("migration.preview"), () -> new BatchLauncher(context, formArea)
+                                                .open(request, request.subject(), from)).primary()
                         : MessageBanner.problem(t("migration.blocked"), t("migration.blocked.text", blocked.size())));
     }
 
@@ -160,7 +157,7 @@ public class MigrationView extends AbstractConsoleView implements BeforeEnterObs
                 newer,
                 String.valueOf(request.to()),
                 to -> Request.migration(request.subject(), request.from(), Integer.parseInt(to), Map.of()));
-        return ProcessAdminContext.styled(new Div(label, select), "ground-field");
+        return Widgets.box("ground-field", label, select);
     }
 
     private void showDiagram(

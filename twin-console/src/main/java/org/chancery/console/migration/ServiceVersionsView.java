@@ -1,5 +1,6 @@
 package org.chancery.console.migration;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -44,7 +45,7 @@ public class ServiceVersionsView extends AbstractConsoleView implements BeforeEn
         addClassNames("wide", "workshop");
         add(
                 new H1(t("versions.title")),
-                ProcessAdminContext.styled(new Paragraph(t("versions.lead")), "lead"),
+                Widgets.lead(t("versions.lead")),
                 new UnavailableShardsBanner(shards, live),
                 feedback,
                 formArea,
@@ -60,7 +61,7 @@ public class ServiceVersionsView extends AbstractConsoleView implements BeforeEn
         list.removeAll();
         context.adminService().services(CurrentUser.actor()).forEach(service -> list.add(section(service)));
         if (list.getComponentCount() == 0) {
-            list.add(ProcessAdminContext.styled(new Div(new Paragraph(t("versions.none"))), "empty"));
+            list.add(Widgets.emptyState(t("versions.none")));
         }
     }
 
@@ -78,20 +79,19 @@ public class ServiceVersionsView extends AbstractConsoleView implements BeforeEn
                         actions(service, version, newest)));
         String title = t(service.suspended() ? "versions.reopen" : "versions.close");
         Div applicationStatus = new Div(
-                ProcessAdminContext.styled(text(t(service.suspended() ? "versions.closed" : "versions.taking")), "tag"),
-                ProcessAdminContext.styled(
-                        new NativeButton(title, click -> openServiceSuspensionForm(service, name, title)), "link"));
+                Widgets.styled(text(t(service.suspended() ? "versions.closed" : "versions.taking")), "tag"),
+                Widgets.styled(new NativeButton(title, click -> openServiceSuspensionForm(service, name, title)), "link"));
         // a process started by another process takes no applications
         applicationStatus.setVisible(context.engine().models().services().stream()
                 .anyMatch(offered -> offered.key().equals(service.key())));
         Section section =
-                new Section(new H2(name), ProcessAdminContext.styled(applicationStatus, "links", "acts"), rows);
+                new Section(new H2(name), Widgets.styled(applicationStatus, "links", "acts"), rows);
         section.getElement().setAttribute("data-service", service.key());
         return section;
     }
 
     private Div actions(Service service, Version version, Version newest) {
-        Div actions = ProcessAdminContext.styled(new Div(), "links");
+        Div actions = Widgets.box("links");
         if (version != newest) {
             Request request = Request.migration(service.key(), version.number(), newest.number(), Map.of());
             actions.add(new Anchor(
@@ -113,12 +113,8 @@ public class ServiceVersionsView extends AbstractConsoleView implements BeforeEn
 
     private NativeButton suspensionButton(Service service, Version version, boolean suspend) {
         Request request = Request.suspension(service.key(), version.number(), suspend);
-        return ProcessAdminContext.styled(
-                new NativeButton(
-                        t(suspend ? "versions.suspend" : "versions.resume"),
-                        click -> new BatchLauncher(context, formArea)
-                                .open(request, service.key(), version.definitionId())),
-                "link");
+        return Widgets.styled(new NativeButton(t(suspend ? "versions.suspend" : "versions.resume"), click -> new BatchLauncher(context, formArea)
+                                .open(request, service.key(), version.definitionId())), "link");
     }
 
     private void openServiceSuspensionForm(Service service, String name, String title) {

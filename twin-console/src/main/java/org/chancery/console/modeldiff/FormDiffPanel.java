@@ -1,5 +1,6 @@
 package org.chancery.console.modeldiff;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
@@ -52,14 +53,11 @@ class FormDiffPanel extends Div {
         String id = firstNonEmpty(component, "key", "path", "id");
         String defaultLabel = firstNonEmpty(component, "label", "text", "key", "type");
         Span label = new Span(texts.getOrDefault("field." + id, texts.getOrDefault("text." + id, defaultLabel)));
-        Span traits = new Span(String.join(" · ", traits(component)));
-        traits.addClassName("muted");
-        Div line = new Div(label, traits);
+        Div line = new Div(label, Widgets.styled(new Span(String.join(" · ", traits(component))), "muted"));
         line.getElement().setAttribute("data-field", id);
         DiffMarker mark = marks.get(id);
         if (mark != null) {
-            Span badge = new Span(getTranslation(mark.messageKey()));
-            badge.addClassName("heat-note");
+            Span badge = Widgets.span("heat-note", getTranslation(mark.messageKey()));
             line.addClassName("tone-" + mark.code());
             line.add(badge, new Code(rules(component)));
         }

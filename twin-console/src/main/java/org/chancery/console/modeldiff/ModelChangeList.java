@@ -1,5 +1,6 @@
 package org.chancery.console.modeldiff;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
@@ -23,9 +24,7 @@ public class ModelChangeList extends Div {
     ModelChangeList(List<Change> changes, Optional<Consumer<Change>> onSelect) {
         addClassName("change-list");
         if (changes.isEmpty()) {
-            Paragraph none = new Paragraph(getTranslation("changes.none"));
-            none.addClassName("empty");
-            add(none);
+            add(Widgets.styled(new Paragraph(getTranslation("changes.none")), "empty"));
         } else {
             add(new OrderedList(
                     changes.stream().map(change -> item(change, onSelect)).toArray(ListItem[]::new)));

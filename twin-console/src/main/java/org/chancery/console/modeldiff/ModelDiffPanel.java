@@ -1,5 +1,6 @@
 package org.chancery.console.modeldiff;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Nav;
@@ -35,8 +36,7 @@ class ModelDiffPanel extends Div {
         }
         String selected = withSeverity(severity, all).isEmpty() ? "" : severity;
         List<Change> listed = selected.isEmpty() ? all : withSeverity(selected, all);
-        Nav filters = new Nav();
-        filters.addClassName("filters");
+        Nav filters = Widgets.styled(new Nav(), "filters");
         filters.setAriaLabel(getTranslation("changes.filter"));
         Stream.concat(Stream.of(""), Stream.of(Severity.values()).map(Severity::name))
                 .forEach(name -> filters.add(

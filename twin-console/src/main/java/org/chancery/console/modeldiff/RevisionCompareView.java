@@ -1,5 +1,6 @@
 package org.chancery.console.modeldiff;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -48,8 +49,7 @@ public class RevisionCompareView extends AbstractConsoleView implements BeforeEn
                 ? new Anchor(DraftTab.TIMELINE.url(revision.draft()), t("changes.to-draft"))
                 : new Anchor("workbench", t("workbench.title"));
         back.addClassName("back");
-        Div name = new Div(back, new H1(t("changes.title")));
-        name.addClassNames("draft-name", "compare-name");
+        Div name = Widgets.styled(new Div(back, new H1(t("changes.title"))), "draft-name", "compare-name");
         removeAll();
         add(name, new RevisionSelector(revisions, before, after, true, RevisionLookup::compareUrl), comparison);
     }

@@ -1,5 +1,7 @@
 package org.chancery.console.modeldiff;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
@@ -41,12 +43,8 @@ class RevisionSelector extends Div {
         if (bothSelectable) {
             add(labelled("compare-after", "changes.after", afterSelect));
         }
-        NativeButton compare = new NativeButton(
-                getTranslation("changes.compare"),
-                click -> getUI().ifPresent(ui -> ConsoleNavigator.navigate(url.apply(
+        NativeButton compare = new ActionButton("compare", getTranslation("changes.compare"), () -> getUI().ifPresent(ui -> ConsoleNavigator.navigate(url.apply(
                         ModelRevisionRef.parse(beforeSelect.value()), RevisionLookup.parse(afterSelect.value())))));
-        compare.setId("compare");
-        compare.addClassName("action");
         add(compare, shareControls(RevisionLookup.compareUrl(before, after)));
     }
 
@@ -54,9 +52,7 @@ class RevisionSelector extends Div {
         choice.setId(id);
         NativeLabel label = new NativeLabel(getTranslation(key));
         label.setFor(id);
-        Div field = new Div(label, choice);
-        field.addClassName("edition-choice");
-        return field;
+        return Widgets.box("edition-choice", label, choice);
     }
 
     private Div shareControls(String url) {
@@ -83,8 +79,6 @@ class RevisionSelector extends Div {
                         status.getElement(),
                         getTranslation("changes.copied"),
                         getTranslation("changes.not-copied"));
-        Div sharing = new Div(status, link, copy);
-        sharing.addClassName("edition-sharing");
-        return sharing;
+        return Widgets.box("edition-sharing", status, link, copy);
     }
 }

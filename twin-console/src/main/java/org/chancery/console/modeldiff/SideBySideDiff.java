@@ -1,5 +1,7 @@
 package org.chancery.console.modeldiff;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -34,11 +36,9 @@ class SideBySideDiff extends Section {
                 .filter(change -> !change.file().isEmpty())
                 .collect(Collectors.groupingBy(Change::file, LinkedHashMap::new, Collectors.toList()));
         pair.addClassName("side-pair");
-        Div header = new Div(new H2(getTranslation("changes.side-by-side")));
-        header.addClassName("side-files");
+        Div header = Widgets.box("side-files", new H2(getTranslation("changes.side-by-side")));
         for (String file : files.keySet()) {
-            NativeButton button = new NativeButton(file, click -> open(file));
-            button.addClassName("action");
+            NativeButton button = new ActionButton(file, () -> open(file));
             buttons.put(file, button);
             header.add(button);
         }
@@ -84,9 +84,7 @@ class SideBySideDiff extends Section {
         String file = side.file(changes.getFirst());
         String text = side.files().texts().get(file);
         if (text == null) {
-            Paragraph none = new Paragraph(getTranslation("changes.no-file"));
-            none.addClassName("empty");
-            return none;
+            return Widgets.styled(new Paragraph(getTranslation("changes.no-file")), "empty");
         }
         if (changes.stream().noneMatch(change -> change.code().endsWith("unreadable"))) {
             if (file.endsWith(".bpmn")) {

@@ -1,5 +1,6 @@
 package org.chancery.console.models;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -56,8 +57,7 @@ public class ModelsView extends AbstractConsoleView implements BeforeEnterObserv
         this.time = time;
         this.people = people;
         addClassName("wide");
-        Paragraph lead = new Paragraph(t("models.lead"));
-        lead.addClassName("lead");
+        Paragraph lead = Widgets.lead(t("models.lead"));
         add(
                 new H1(t("models.title")),
                 lead,

@@ -1,5 +1,6 @@
 package org.chancery.console.nodes;
 
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
@@ -40,8 +41,7 @@ class MembershipChangeForm extends Div {
                 roleAndUpgradeOptions(nodes, overview.version()),
                 new MembershipChangeFormatter(this::getTranslation)::format);
         password = LabelledField.password("node-password", getTranslation("nodes.password"));
-        NativeButton send = new NativeButton(getTranslation("nodes.propose"), click -> propose());
-        send.addClassNames("action", "primary");
+        NativeButton send = new ActionButton(getTranslation("nodes.propose"), this::propose).primary();
         add(new H2(getTranslation("nodes.new")), new Paragraph(getTranslation("nodes.new.text")), feedback);
         add(line, leaving, other, password, send);
     }

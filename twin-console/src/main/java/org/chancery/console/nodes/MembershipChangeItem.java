@@ -1,5 +1,6 @@
 package org.chancery.console.nodes;
 
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ApprovalBar;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
@@ -60,8 +61,7 @@ class MembershipChangeItem extends Div {
         NativeButton decline = new NativeButton(
                 getTranslation(ownProposal ? "nodes.withdraw" : "nodes.decline"),
                 click -> execute(() -> context.nodes().decline(CurrentUser.actor(), change.number())));
-        NativeButton confirm = new NativeButton(getTranslation("nodes.confirm"), click -> confirm());
-        confirm.addClassNames("action", "primary");
+        NativeButton confirm = new ActionButton(getTranslation("nodes.confirm"), this::confirm).primary();
         String waiting = getTranslation("nodes.second", change.proposed().node());
         return new ApprovalBar(ownProposal, waiting, decline, password, confirm);
     }

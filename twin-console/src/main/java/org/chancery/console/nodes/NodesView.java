@@ -1,5 +1,6 @@
 package org.chancery.console.nodes;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -59,14 +60,10 @@ public class NodesView extends AbstractConsoleView {
         this.engine = engine;
         this.context = new Context(engine.nodes(), reauthenticator, errors, people, time);
         addClassName("wide");
-        Paragraph lead = new Paragraph(t("nodes.lead"));
-        lead.addClassName("lead");
-        add(new H1(t("nodes.title")), lead);
+        add(new H1(t("nodes.title")), Widgets.lead(t("nodes.lead")));
         ClusterNodeService.Overview current = engine.nodes().overview(CurrentUser.actor());
         if (!current.cluster()) {
-            Div empty = new Div(new Paragraph(t("nodes.single")));
-            empty.addClassName("empty");
-            add(empty);
+            add(Widgets.emptyState(t("nodes.single")));
             return;
         }
         add(table, new H2(t("nodes.orders")), changes);
@@ -83,9 +80,7 @@ public class NodesView extends AbstractConsoleView {
         table.add(nodeTable(current.nodes()), versionInfo(current.version()));
         if (current.orders().isEmpty()) {
             changes.removeAll();
-            Div empty = new Div(new Paragraph(t("nodes.orders.none")));
-            empty.addClassName("empty");
-            changes.add(empty);
+            changes.add(Widgets.emptyState(t("nodes.orders.none")));
             return;
         }
         showChanges(current.orders());

@@ -1,5 +1,7 @@
 package org.chancery.console.notifications;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
@@ -40,8 +42,7 @@ class NotificationContactForm extends Section {
         outcome.getElement().setAttribute("tabindex", "-1");
         save.addClassNames("action", "primary");
         stop.addClassName("action");
-        Div buttons = new Div(save, stop);
-        buttons.addClassName("links");
+        Div buttons = Widgets.box("links", save, stop);
         add(new H2(getTranslation("contact.title", name)), outcome, current, verification, address, buttons);
         refresh();
     }
@@ -66,12 +67,10 @@ class NotificationContactForm extends Section {
                 getTranslation("contact.code"),
                 getTranslation("contact.code.hint", pending.address(), NotificationService.CODE_VALIDITY.toMinutes()));
         code.inputElement().setAttribute("inputmode", "numeric").setAttribute("autocomplete", "one-time-code");
-        NativeButton confirm = new NativeButton(
-                getTranslation("contact.confirm"),
-                click -> execute(
+        ActionButton confirm = new ActionButton(getTranslation("contact.confirm"), () -> execute(
                         "contact.saved",
                         () -> notifications.confirmContact(CurrentUser.actor(), channel, code.value())));
-        confirm.addClassNames("action", "primary");
+        confirm.primary();
         verification.add(code, confirm);
     }
 

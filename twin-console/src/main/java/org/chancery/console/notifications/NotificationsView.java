@@ -1,5 +1,6 @@
 package org.chancery.console.notifications;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
@@ -62,8 +63,7 @@ public class NotificationsView extends AbstractConsoleView implements BeforeEnte
         this.errors = errors;
         unread.getElement().setAttribute("role", "status").setAttribute("tabindex", "-1");
         markRead.addClassName("action");
-        Div bar = new Div(unread, markRead);
-        bar.addClassName("told-bar");
+        Div bar = Widgets.box("told-bar", unread, markRead);
         add(new H1(t("notices.title")), new UnavailableShardsBanner(shards, live), problem, bar, list);
         notifications.channels().forEach(channel -> add(new NotificationContactForm(notifications, channel, errors)));
         live.subscribe(this, this::refresh);
@@ -92,13 +92,10 @@ public class NotificationsView extends AbstractConsoleView implements BeforeEnte
         markRead.setVisible(!visibleUnreadIds().isEmpty());
         list.removeAll();
         if (found.isEmpty()) {
-            Div empty = new Div(new Paragraph(t("notices.none")));
-            empty.addClassName("empty");
-            list.add(empty);
+            list.add(Widgets.emptyState(t("notices.none")));
             return;
         }
-        OrderedList items = new OrderedList();
-        items.addClassName("told");
+        OrderedList items = Widgets.styled(new OrderedList(), "told");
         found.stream().limit(limit).map(this::item).forEach(items::add);
         list.add(items);
         if (found.size() > limit) {

@@ -1,5 +1,7 @@
 package org.chancery.console.organisation;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.Tag;
@@ -76,8 +78,7 @@ class OrganisationEditForm extends HtmlContainer {
 
     /** Completes the form with its submit button, which Enter also triggers. */
     void addSubmitButton(String label, Runnable action) {
-        NativeButton submit = new NativeButton(label);
-        submit.addClassNames("action", "primary");
+        NativeButton submit = Widgets.styled(new NativeButton(label), "action", "primary");
         submit.getElement().setAttribute("type", "submit");
         getElement().addEventListener("submit", event -> execute(action)).preventDefault();
         buttons.add(submit);
@@ -86,8 +87,7 @@ class OrganisationEditForm extends HtmlContainer {
 
     /** Adds a secondary button. */
     void addButton(String label, Runnable action) {
-        NativeButton button = new NativeButton(label, click -> execute(action));
-        button.addClassNames("action", "plain");
+        NativeButton button = new ActionButton(label, () -> execute(action)).plain();
         button.getElement().setAttribute("type", "button");
         buttons.add(button);
     }

@@ -1,5 +1,6 @@
 package org.chancery.console.organisation;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -51,9 +52,7 @@ public class OrganisationView extends AbstractConsoleView implements BeforeEnter
         super("duties.organisation");
         this.context = context;
         addClassNames("wide", "duties");
-        Paragraph lead = new Paragraph(t("duties.organisation.lead"));
-        lead.addClassName("lead");
-        add(new H1(t("duties.organisation")), lead, feedback, body);
+        add(new H1(t("duties.organisation")), Widgets.lead(t("duties.organisation.lead")), feedback, body);
     }
 
     @Override
@@ -97,8 +96,7 @@ public class OrganisationView extends AbstractConsoleView implements BeforeEnter
     }
 
     private Nav organisationLinks(List<String> organisations) {
-        Nav nav = new Nav();
-        nav.addClassName("organisations");
+        Nav nav = Widgets.styled(new Nav(), "organisations");
         nav.setAriaLabel(t("duties.organisations"));
         for (String code : organisations) {
             String url = "organisation?"
@@ -169,8 +167,7 @@ public class OrganisationView extends AbstractConsoleView implements BeforeEnter
             columns.add(t("duties.field.act"));
         }
         DataTable rows = new DataTable(t(title), columns);
-        Paragraph none = new Paragraph(t(title + ".none"));
-        none.addClassName("muted");
+        Paragraph none = Widgets.muted(t(title + ".none"));
         body.add(new H2(t(title)), entries.isEmpty() ? none : rows);
         return rows;
     }
@@ -179,8 +176,7 @@ public class OrganisationView extends AbstractConsoleView implements BeforeEnter
         List<Component> cells = new ArrayList<>(List.of(text(name)));
         cells.addAll(List.of(more));
         if (editable) {
-            NativeButton change = new NativeButton(t("duties.change"));
-            change.addClassName("link");
+            NativeButton change = Widgets.styled(new NativeButton(t("duties.change")), "link");
             change.setAriaLabel(t("duties.change.of", name));
             change.addClickListener(click -> edit(form.get(), rows, change));
             cells.add(change);
@@ -190,8 +186,7 @@ public class OrganisationView extends AbstractConsoleView implements BeforeEnter
 
     private void addCreateButton(String key, Supplier<OrganisationEditForm> form) {
         if (editable) {
-            NativeButton add = new NativeButton(t(key));
-            add.addClassNames("action", "plain");
+            NativeButton add = Widgets.styled(new NativeButton(t(key)), "action", "plain");
             add.addClickListener(click -> edit(form.get(), add, add));
             body.add(add);
         }

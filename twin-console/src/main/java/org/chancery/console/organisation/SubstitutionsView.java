@@ -1,5 +1,6 @@
 package org.chancery.console.organisation;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -47,9 +48,7 @@ public class SubstitutionsView extends AbstractConsoleView {
         engine.models()
                 .services()
                 .forEach(one -> services.put(one.key(), ModelTextCache.localize(one.titles(), getLocale())));
-        Paragraph lead = new Paragraph(t("duties.substitutions.lead"));
-        lead.addClassName("lead");
-        add(new H1(t("duties.substitutions")), lead, feedback, body);
+        add(new H1(t("duties.substitutions")), Widgets.lead(t("duties.substitutions.lead")), feedback, body);
         refresh();
     }
 
@@ -77,9 +76,7 @@ public class SubstitutionsView extends AbstractConsoleView {
 
     private Component table(List<Substitution> substitutions) {
         if (substitutions.isEmpty()) {
-            Paragraph none = new Paragraph(t("duties.substitutions.none"));
-            none.addClassName("muted");
-            return none;
+            return Widgets.muted(t("duties.substitutions.none"));
         }
         DataTable rows = new DataTable(
                 t("duties.substitutions"),

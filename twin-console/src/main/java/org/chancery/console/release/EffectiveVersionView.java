@@ -1,12 +1,13 @@
 package org.chancery.console.release;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.NativeLabel;
 import com.vaadin.flow.component.html.Paragraph;
@@ -59,9 +60,7 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
         this.clock = clock;
         this.formatter = new ReleaseFormatter(context, getLocale());
         addClassNames("wide", "enactment");
-        Paragraph lead = new Paragraph(t("in-force.lead"));
-        lead.addClassName("lead");
-        add(new H1(t("in-force.title")), lead, content);
+        add(new H1(t("in-force.title")), Widgets.lead(t("in-force.lead")), content);
     }
 
     static String url(String service) {
@@ -111,18 +110,13 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
         choice.setId("in-force-service");
         NativeLabel label = new NativeLabel(t("workbench.service"));
         label.setFor(choice);
-        Div serviceField = new Div(label, choice);
-        serviceField.addClassName("ground-field");
+        Div serviceField = Widgets.box("ground-field", label, choice);
         LabelledField day = LabelledField.textInput("in-force-day", t("enact.day"), "");
         day.inputElement().setAttribute("type", "date");
         shown.map(LocalDate::toString).ifPresent(day::setValue);
-        NativeButton submit = new NativeButton(
-                t("in-force.ask"), click -> ConsoleNavigator.navigate(url(choice.value(), day.value())));
-        submit.setId("in-force-ask");
-        submit.addClassNames("action", "primary");
-        Div form = new Div(serviceField, day, submit);
-        form.addClassName("in-force-question");
-        return form;
+        ActionButton submit = new ActionButton("in-force-ask", t("in-force.ask"), () -> ConsoleNavigator.navigate(url(choice.value(), day.value())));
+        submit.primary();
+        return Widgets.box("in-force-question", serviceField, day, submit);
     }
 
     private static String url(String service, String at) {
@@ -148,13 +142,13 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
         proof.files().forEach((name, hash) -> files.addRow(new Code(name), new Code(hash)));
         String key = period.version().service();
         Paragraph downloads = new Paragraph(
-                ReleaseFormatter.downloadLink(
+                Widgets.downloadLink(
                         "exports/model.zip?"
                                 + QueryParameters.of("edition", period.version().text())
                                         .getQueryString(),
                         "",
                         t("in-force.download")),
-                ReleaseFormatter.downloadLink(
+                Widgets.downloadLink(
                         "api/services/" + key + "/in-force?at=" + at, key + ".json", t("in-force.json")));
         downloads.addClassName("in-force-downloads");
         Section section = new Section(

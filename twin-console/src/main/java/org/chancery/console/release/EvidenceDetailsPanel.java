@@ -1,5 +1,6 @@
 package org.chancery.console.release;
 
+import org.chancery.console.shell.ActionButton;
 import java.util.function.Consumer;
 import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.UI;
@@ -30,9 +31,7 @@ class EvidenceDetailsPanel extends Div {
     EvidenceDetailsPanel(WorkbenchContext context, DraftSession draft) {
         this.context = context;
         this.draft = draft;
-        loadButton = new NativeButton(getTranslation("enact.second-look"), click -> load(UI.getCurrent()));
-        loadButton.setId("enactment-second-look");
-        loadButton.addClassName("action");
+        loadButton = new ActionButton("enactment-second-look", getTranslation("enact.second-look"), () -> load(UI.getCurrent()));
         results.getElement().setAttribute("aria-live", "polite");
         add(new Paragraph(loadButton), results);
     }

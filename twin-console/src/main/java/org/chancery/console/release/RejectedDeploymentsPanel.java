@@ -1,5 +1,6 @@
 package org.chancery.console.release;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
@@ -16,7 +17,7 @@ class RejectedDeploymentsPanel extends Section {
 
     RejectedDeploymentsPanel(WorkbenchContext context, Actor user) {
         setId("refused-attempts");
-        add(new H2(getTranslation("attempts.title")), ReleaseFormatter.muted(getTranslation("attempts.lead")));
+        add(new H2(getTranslation("attempts.title")), Widgets.muted(getTranslation("attempts.lead")));
         List<DeniedAttempt> attempts = context.workbench().releases().deniedAttempts(user);
         if (attempts.isEmpty()) {
             add(new Paragraph(getTranslation("attempts.none")));

@@ -1,5 +1,6 @@
 package org.chancery.console.release;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -49,8 +50,7 @@ public class ReleaseApprovalView extends AbstractDraftView {
     protected Component createContent(DraftSession draft) {
         currentDraft = draft;
         viewState = load();
-        Div content = new Div();
-        content.addClassName("enactment");
+        Div content = Widgets.box("enactment");
         Optional<Release> newest = viewState.releases().stream().findFirst();
         newest.ifPresent(one -> content.add(statusBanner(one)));
         if (newest.filter(one -> ACTIVE_STATES.contains(one.state())).isPresent()) {
@@ -130,7 +130,7 @@ public class ReleaseApprovalView extends AbstractDraftView {
             for (Step step : release.steps().reversed()) {
                 Div what = new Div(text(t("enact.step." + step.state())));
                 if (!step.reason().isEmpty()) {
-                    what.add(ReleaseFormatter.muted(formatter.reason(step)));
+                    what.add(Widgets.muted(formatter.reason(step)));
                 }
                 rows.addRow(
                         text(context.time().dateTime(step.at(), getLocale())),

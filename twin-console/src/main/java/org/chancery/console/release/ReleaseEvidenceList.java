@@ -1,5 +1,6 @@
 package org.chancery.console.release;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
@@ -78,8 +79,7 @@ class ReleaseEvidenceList extends UnorderedList {
     }
 
     private void addItem(DraftTab tab, Verdict verdict, String text) {
-        Span label = new Span(getTranslation("enact.verdict." + verdict));
-        label.addClassName("attached-verdict");
+        Span label = Widgets.span("attached-verdict", getTranslation("enact.verdict." + verdict));
         Anchor link = new Anchor(tab.url(draft), getTranslation("workbench.tab." + tab.code()));
         ListItem item = new ListItem(link, label, new Paragraph(text));
         item.getElement().setAttribute("data-of", tab.code()).setAttribute("data-verdict", verdict.name());

@@ -1,5 +1,6 @@
 package org.chancery.console.release;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -14,7 +15,6 @@ import java.util.stream.Collectors;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.workbench.DraftSession;
-import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelRevisionRef;
@@ -69,7 +69,7 @@ class ReleaseMappingTable extends Div {
             return;
         }
         if (mappings.isEmpty()) {
-            add(ReleaseFormatter.muted(getTranslation("enact.mapping.none")));
+            add(Widgets.muted(getTranslation("enact.mapping.none")));
             return;
         }
         Map<Boolean, List<Mapping>> unchanged = mappings.stream()
@@ -110,9 +110,7 @@ class ReleaseMappingTable extends Div {
                     show();
                     getElement().executeJs("document.getElementById($0)?.focus()", id);
                 });
-        Div field = new Div(choice);
-        field.addClassName("ground-field");
-        return field;
+        return Widgets.box("ground-field", choice);
     }
 
     private Span checkResult(Mapping mapping) {

@@ -1,5 +1,7 @@
 package org.chancery.console.release;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
@@ -40,7 +42,7 @@ class ReleaseProposalForm extends Div {
     private final transient Consumer<Runnable> executor;
     private final Div evidenceArea = new Div();
     private final Div mapping = new Div();
-    private final Paragraph ruleHint = ReleaseFormatter.muted("");
+    private final Paragraph ruleHint = Widgets.muted("");
     private final LabelledField reason;
     private final LabelledField timing;
     private final LabelledField effective;
@@ -84,9 +86,7 @@ class ReleaseProposalForm extends Div {
                 List.of(MigrationPolicy.MIGRATE.name(), MigrationPolicy.CUT_OVER.name()),
                 name -> getTranslation("enact.rule." + name));
         cutOver = dateField("enactment-cut-over", getTranslation("enact.cut-over"), today, monday.plusWeeks(4));
-        submit = new NativeButton(getTranslation("enact.propose"), click -> propose());
-        submit.setId("enactment-propose");
-        submit.addClassNames("action", "primary");
+        submit = new ActionButton("enactment-propose", getTranslation("enact.propose"), this::propose).primary();
         submit.setEnabled(false);
         timing.onChange(this::updateVisibility);
         rule.onChange(this::updateVisibility);
@@ -94,10 +94,8 @@ class ReleaseProposalForm extends Div {
         if (draft.draft().base().isPresent()) {
             terms.add(rule, ruleHint, cutOver);
         }
-        Div columns = new Div(terms, new Section(new H2(getTranslation("enact.attached.coming")), evidenceArea));
-        columns.addClassName("enactment-columns");
-        Div actions = new Div(new Paragraph(submit), ReleaseFormatter.muted(getTranslation("enact.propose.hint")));
-        actions.addClassName("enactment-acts");
+        Div columns = Widgets.box("enactment-columns", terms, new Section(new H2(getTranslation("enact.attached.coming")), evidenceArea));
+        Div actions = Widgets.box("enactment-acts", new Paragraph(submit), Widgets.muted(getTranslation("enact.propose.hint")));
         add(columns, mapping, actions);
         updateVisibility();
         startCollecting(UI.getCurrent());
@@ -151,8 +149,7 @@ class ReleaseProposalForm extends Div {
     }
 
     private void showError(EngineException error) {
-        NativeButton retry = new NativeButton(getTranslation("enact.again"), click -> startCollecting(UI.getCurrent()));
-        retry.addClassName("action");
+        NativeButton retry = new ActionButton(getTranslation("enact.again"), () -> startCollecting(UI.getCurrent()));
         evidenceArea.add(context.errors().banner(error, getLocale()), retry);
     }
 

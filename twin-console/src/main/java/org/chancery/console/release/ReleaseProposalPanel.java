@@ -1,5 +1,7 @@
 package org.chancery.console.release;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -66,9 +68,7 @@ class ReleaseProposalPanel extends Div {
         if (!release.evidence().scenarios().isEmpty()) {
             evidence.add(scenarios());
         }
-        Div columns = new Div(terms, evidence);
-        columns.addClassName("enactment-columns");
-        add(columns);
+        add(Widgets.box("enactment-columns", terms, evidence));
         if (release.state() == State.PROPOSED
                 && draft.draft().latestRevision().equals(release.evidence().revision())) {
             add(new EvidenceDetailsPanel(context, draft));
@@ -164,7 +164,7 @@ class ReleaseProposalPanel extends Div {
                     : getTranslation("enact.approve.now");
             NativeButton button = actionButton("enactment-approve", approve, () -> releases.approve(actor, id));
             button.addClassName("primary");
-            actions.add(ReleaseFormatter.muted(getTranslation("enact.approve.hint")), new Paragraph(button));
+            actions.add(Widgets.muted(getTranslation("enact.approve.hint")), new Paragraph(button));
         } else {
             Paragraph explanation = new Paragraph(formatter.obstacle(obstacle.get()));
             explanation.setId("enactment-bar");
@@ -187,7 +187,7 @@ class ReleaseProposalPanel extends Div {
     private Section revocationSection() {
         return new Section(
                 new H2(getTranslation("enact.revocation")),
-                ReleaseFormatter.muted(getTranslation("enact.revoke.hint")),
+                Widgets.muted(getTranslation("enact.revoke.hint")),
                 actionWithReason(
                         "enactment-revoke",
                         getTranslation("enact.revoke"),
@@ -201,19 +201,12 @@ class ReleaseProposalPanel extends Div {
                 getTranslation("enact.reason.hint"),
                 "",
                 typed -> {});
-        NativeButton button = new NativeButton(
-                text,
-                click -> new FieldErrorPresenter(context, Map.of("ground", reason))
+        NativeButton button = new ActionButton(id, text, () -> new FieldErrorPresenter(context, Map.of("ground", reason))
                         .run(() -> executor.accept(() -> action.accept(reason.value()))));
-        button.setId(id);
-        button.addClassName("action");
         return new Div(reason, button);
     }
 
     private NativeButton actionButton(String id, String text, Runnable action) {
-        NativeButton button = new NativeButton(text, click -> executor.accept(action));
-        button.setId(id);
-        button.addClassName("action");
-        return button;
+        return new ActionButton(id, text, () -> executor.accept(action));
     }
 }

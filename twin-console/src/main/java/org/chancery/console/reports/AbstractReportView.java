@@ -1,5 +1,6 @@
 package org.chancery.console.reports;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
@@ -49,7 +50,7 @@ abstract class AbstractReportView extends AbstractConsoleView implements BeforeE
         addClassNames("wide", "figures");
         filters.addClassName("figure-choices");
         filters.getElement().setAttribute("data-key", "filters");
-        Paragraph scopeHint = hint(t("figures.own"));
+        Paragraph scopeHint = Widgets.hint(t("figures.own"));
         scopeHint.setVisible(departmentScoped);
         add(new H1(t(titleKey)), scopeHint, above, filters, report);
     }
@@ -85,7 +86,7 @@ abstract class AbstractReportView extends AbstractConsoleView implements BeforeE
                     addFilter("service", catalogue.titles(), version.key());
                     addFilter("model", catalogue.versions(version.key()), version.sha256());
                 },
-                () -> report.load(() -> "figures.no-models", key -> emptyState(t(key)), ""));
+                () -> report.load(() -> "figures.no-models", key -> Widgets.emptyState(t(key)), ""));
         return nearest;
     }
 
@@ -169,17 +170,5 @@ abstract class AbstractReportView extends AbstractConsoleView implements BeforeE
         link.setRouterIgnore(true);
         link.getElement().setAttribute("download", true).setAttribute("data-icon", "download");
         return new Paragraph(link);
-    }
-
-    Div emptyState(String text) {
-        Div empty = new Div(new Paragraph(text));
-        empty.addClassName("empty");
-        return empty;
-    }
-
-    static Paragraph hint(String text) {
-        Paragraph hint = new Paragraph(text);
-        hint.addClassName("hint");
-        return hint;
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.console.reports;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
@@ -72,8 +73,6 @@ class ClosedCasesChart extends Div {
     }
 
     private static Div div(String name) {
-        Div part = new Div();
-        part.addClassName(name);
-        return part;
+        return Widgets.styled(new Div(), name);
     }
 }

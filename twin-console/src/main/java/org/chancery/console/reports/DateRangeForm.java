@@ -1,5 +1,6 @@
 package org.chancery.console.reports;
 
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
@@ -17,12 +18,8 @@ class DateRangeForm extends Div {
         LabelledField last = dateField("last", initial.period().until().minusMillis(1), time);
         Paragraph problem = new Paragraph();
         problem.getElement().setAttribute("role", "alert");
-        NativeButton show = new NativeButton(
-                getTranslation("figures.days.show"),
-                click -> ReportRange.parseDays(first.value() + ".." + last.value(), time.zone())
+        NativeButton show = new ActionButton("days-show", getTranslation("figures.days.show"), () -> ReportRange.parseDays(first.value() + ".." + last.value(), time.zone())
                         .ifPresentOrElse(onSelect, () -> problem.setText(getTranslation("figures.days.wrong"))));
-        show.setId("days-show");
-        show.addClassName("action");
         add(first, last, show, problem);
     }
 

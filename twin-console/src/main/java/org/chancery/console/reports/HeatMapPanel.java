@@ -1,5 +1,6 @@
 package org.chancery.console.reports;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
@@ -16,8 +17,7 @@ class HeatMapPanel extends Div {
     /** @param texts the model's texts */
     HeatMapPanel(String xml, Map<String, String> texts, HeatMapMode mode, List<Step> steps) {
         addClassName("heat-map");
-        Div legend = new Div();
-        legend.addClassName("legend");
+        Div legend = Widgets.box("legend");
         legend(mode).forEach(note -> legend.add(badge(note)));
         BpmnViewer diagram = new BpmnViewer();
         add(legend, diagram);
@@ -57,8 +57,7 @@ class HeatMapPanel extends Div {
 
     /** Renders a note as it appears on the diagram. */
     static Span badge(Note note) {
-        Span span = new Span(note.text());
-        span.addClassNames("heat-note", "tone-" + note.tone());
+        Span span = Widgets.styled(new Span(note.text()), "heat-note", "tone-" + note.tone());
         if (!note.icon().isEmpty()) {
             span.getElement().setAttribute("data-icon", note.icon());
         }

@@ -1,5 +1,6 @@
 package org.chancery.console.reports;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -113,7 +114,7 @@ public class HeatMapView extends AbstractReportView {
 
     private Component reportContent(Version version, HeatMapMode mode, ReportRange range, List<Step> steps) {
         if (steps.isEmpty()) {
-            return emptyState(t("figures.no-steps"));
+            return Widgets.emptyState(t("figures.no-steps"));
         }
         String definition = version.definitionId();
         Set<String> marked = mode.highlights(steps, formatter).stream()
@@ -121,7 +122,7 @@ public class HeatMapView extends AbstractReportView {
                 .collect(Collectors.toSet());
         Div content = new Div();
         if (marked.isEmpty()) {
-            content.add(emptyState(t(mode == HeatMapMode.NOW ? "figures.none-waits" : "figures.no-runs")));
+            content.add(Widgets.emptyState(t(mode == HeatMapMode.NOW ? "figures.none-waits" : "figures.no-runs")));
         }
         String xml = engine.models().diagram(definition);
         if (xml.contains("BPMNShape")) { // an executable model may have no diagram
@@ -134,7 +135,7 @@ public class HeatMapView extends AbstractReportView {
         if (!listed.isEmpty()) {
             content.add(
                     new H2(t("figures.steps.table")),
-                    hint(t("figures.about." + mode)),
+                    Widgets.hint(t("figures.about." + mode)),
                     new StepStatisticsTable(
                             listed,
                             mode,

@@ -1,5 +1,6 @@
 package org.chancery.console.reports;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Span;
@@ -24,8 +25,7 @@ public class MetricTiles extends UnorderedList {
     public MetricTiles addTile(String tone, String icon, String name, String value, Optional<String> detailsUrl) {
         Span label = new Span(name);
         label.getElement().setAttribute("data-icon", icon);
-        Span valueLabel = new Span(value);
-        valueLabel.addClassName("tile-amount");
+        Span valueLabel = Widgets.styled(new Span(value), "tile-amount");
         ListItem tile = detailsUrl
                 .map(url -> new ListItem(new Anchor(url, label, valueLabel)))
                 .orElseGet(() -> new ListItem(label, valueLabel));

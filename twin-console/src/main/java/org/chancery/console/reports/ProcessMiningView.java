@@ -1,5 +1,6 @@
 package org.chancery.console.reports;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -66,7 +67,7 @@ public class ProcessMiningView extends AbstractReportView {
                     return mining.analyse(actor, selection, read -> progress.onProgress(read, total));
                 },
                 analysis -> analysis.variants().isEmpty()
-                        ? emptyState(t("insight.none"))
+                        ? Widgets.emptyState(t("insight.none"))
                         : reportContent(version, range, analysis),
                 periodMessage(range.period()));
     }
@@ -78,18 +79,18 @@ public class ProcessMiningView extends AbstractReportView {
         if (!analysis.bottlenecks().isEmpty()) {
             content.add(
                     new H2(t("insight.bottlenecks")),
-                    hint(t("insight.bottlenecks.about")),
+                    Widgets.hint(t("insight.bottlenecks.about")),
                     new BottleneckTable(analysis, names));
         }
-        content.add(new H2(t("insight.variants")), hint(t("insight.variants.about")));
+        content.add(new H2(t("insight.variants")), Widgets.hint(t("insight.variants.about")));
         if (analysis.unclassified() > 0) {
-            content.add(hint(getTranslation("insight.unsorted", Analysis.MAX_VARIANTS, analysis.unclassified())));
+            content.add(Widgets.hint(getTranslation("insight.unsorted", Analysis.MAX_VARIANTS, analysis.unclassified())));
         }
         content.add(
                 new ProcessVariantList(
                         analysis, engine.models().diagram(definition), texts.get(definition, getLocale()), names),
                 new H2(t("insight.export")),
-                hint(t("insight.export.about")));
+                Widgets.hint(t("insight.export.about")));
         for (Format format : Format.values()) {
             Map<String, String> query = exportParameters(version, range);
             content.add(downloadLink("events." + format.extension, t("insight.export." + format), query));

@@ -1,5 +1,6 @@
 package org.chancery.console.reports;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.ListItem;
@@ -74,9 +75,7 @@ class ProcessVariantList extends Div {
         button.getElement().setAttribute("aria-pressed", "false");
         button.addClassName("action");
         buttons.add(button);
-        Div cell =
-                new Div(button, new Span(index == 0 ? getTranslation("insight.usual") : describeDifference(variant)));
-        cell.addClassName("variant");
+        Div cell = Widgets.box("variant", button, new Span(index == 0 ? getTranslation("insight.usual") : describeDifference(variant)));
         rows.addRow(
                 cell,
                 new CaseStatusTag(variant.outcome()),

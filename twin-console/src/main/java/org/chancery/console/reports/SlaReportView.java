@@ -1,5 +1,6 @@
 package org.chancery.console.reports;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.html.Div;
@@ -74,7 +75,7 @@ public class SlaReportView extends AbstractReportView {
         section.setId("open");
         OpenCases all = data.open(service);
         if (all.total() == 0) {
-            section.add(emptyState(t("figures.open.none")));
+            section.add(Widgets.emptyState(t("figures.open.none")));
             return section;
         }
         section.add(new MetricTiles()
@@ -114,11 +115,11 @@ public class SlaReportView extends AbstractReportView {
         section.setId("closed");
         ClosedCases all = data.closed(service);
         if (all.durations().count() == 0) {
-            section.add(emptyState(t("figures.closed.none")));
+            section.add(Widgets.emptyState(t("figures.closed.none")));
             return section;
         }
         section.add(
-                hint(t("figures.closed.about")),
+                Widgets.hint(t("figures.closed.about")),
                 new MetricTiles()
                         .addTile("often-1", "check", t("figures.closed.in-time"), formatter.count(all.inTime()))
                         .addTile(

@@ -1,5 +1,6 @@
 package org.chancery.console.scenarios;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Code;
@@ -48,9 +49,8 @@ final class ScenarioCoveragePanel extends Section {
         select.getElement().addPropertyChangeListener("value", change -> show(select.value()));
         NativeLabel label = new NativeLabel(getTranslation("scenarios.coverage.of"));
         label.setFor(select);
-        Paragraph legend = new Paragraph(getTranslation("scenarios.coverage.legend"));
-        legend.addClassName("muted");
-        add(new H2(getTranslation("scenarios.coverage")), ScenarioButton.row(label, select), legend, models);
+        Paragraph legend = Widgets.muted(getTranslation("scenarios.coverage.legend"));
+        add(new H2(getTranslation("scenarios.coverage")), Widgets.box("scenario-actions", label, select), legend, models);
         show("");
     }
 
@@ -84,9 +84,7 @@ final class ScenarioCoveragePanel extends Section {
                     list.add(new ListItem(new Code(id), new Text(" " + texts.getOrDefault("element." + id, "")))));
             HtmlContainer summary = new HtmlContainer("summary");
             summary.setText(getTranslation("scenarios.coverage.missed", missed.size()));
-            HtmlContainer details = new HtmlContainer("details", summary, list);
-            details.addClassName("coverage-missed");
-            models.add(details);
+            models.add(Widgets.styled(new HtmlContainer("details", summary, list), "coverage-missed"));
         }
     }
 

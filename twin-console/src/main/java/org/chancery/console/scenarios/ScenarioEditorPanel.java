@@ -1,5 +1,6 @@
 package org.chancery.console.scenarios;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -109,8 +110,7 @@ final class ScenarioEditorPanel extends Section {
                 context.workbench().scenarios().phrases(getLocale().getLanguage());
         HtmlContainer summary = new HtmlContainer("summary");
         summary.setText(getTranslation("scenarios.help"));
-        HtmlContainer details = new HtmlContainer("details", summary);
-        details.addClassName("scenario-help");
+        HtmlContainer details = Widgets.styled(new HtmlContainer("details", summary), "scenario-help");
         details.add(new Paragraph(getTranslation("scenarios.help.about")));
         details.add(new H3(getTranslation("scenarios.help.acts")), phraseList(phrases.actions()));
         details.add(new H3(getTranslation("scenarios.help.expectations")), phraseList(phrases.expectations()));

@@ -1,5 +1,6 @@
 package org.chancery.console.scenarios;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Nav;
@@ -23,8 +24,7 @@ final class ScenarioList extends Nav {
         setAriaLabel(getTranslation("workbench.tab.scenarios"));
         UnorderedList list = new UnorderedList();
         for (String file : draft.files().filterBySuffix(ModelFiles.SCENARIO).keySet()) {
-            Span state = new Span();
-            state.addClassName("scenario-state");
+            Span state = Widgets.styled(new Span(), "scenario-state");
             states.put(file, state);
             Anchor link = new Anchor(
                     DraftTab.SCENARIOS.url(draft.id(), "file", file), new Span(ScenarioSummaryPanel.name(file)), state);

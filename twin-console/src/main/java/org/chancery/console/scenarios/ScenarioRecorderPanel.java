@@ -1,7 +1,8 @@
 package org.chancery.console.scenarios;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.BackgroundTask;
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlComponent;
 import com.vaadin.flow.component.html.Anchor;
@@ -56,8 +57,8 @@ final class ScenarioRecorderPanel extends Section {
     private final Div diagramArea = new Div();
     private final Pre script = new Pre();
     private final LabelledField until;
-    private final ScenarioButton toTimer;
-    private final ScenarioButton back;
+    private final ActionButton toTimer;
+    private final ActionButton back;
     private final Div workspace;
     private FormPanel form;
 
@@ -78,30 +79,26 @@ final class ScenarioRecorderPanel extends Section {
         setId("recorder");
         until = LabelledField.textInput("record-until", getTranslation("scenarios.record.until"), "");
         until.inputElement().setAttribute("type", "datetime-local");
-        toTimer = new ScenarioButton(
+        toTimer = new ActionButton(
                 "record-timer", "", () -> currentState().nextTimer().ifPresent(this::waitUntil));
-        back = new ScenarioButton("record-back", getTranslation("scenarios.record.back"), this::undo);
+        back = new ActionButton("record-back", getTranslation("scenarios.record.back"), this::undo);
         LabelledField nameField = LabelledField.textInput("record-name", getTranslation("scenarios.name"), "");
         nameField.setValue(name);
         script.setId("record-text");
         script.getElement().setAttribute("tabindex", "0");
-        Div clock = ScenarioButton.row(
-                until,
-                new ScenarioButton("record-wait", getTranslation("scenarios.record.wait"), this::waitUntilEnteredTime));
-        ScenarioButton saveButton = new ScenarioButton(
+        Div clock = Widgets.box("scenario-actions", until, new ActionButton("record-wait", getTranslation("scenarios.record.wait"), this::waitUntilEnteredTime));
+        ActionButton saveButton = new ActionButton(
                 "record-save",
                 getTranslation("scenarios.record.save"),
                 () -> onSave.accept(nameField.value(), currentState().text()));
         Div side =
-                new Div(new H3(getTranslation("scenarios.record.clock")), details, clock, ScenarioButton.row(toTimer));
+                new Div(new H3(getTranslation("scenarios.record.clock")), details, clock, Widgets.box("scenario-actions", toTimer));
         side.add(
                 new H3(getTranslation("scenarios.record.text")),
                 script,
-                ScenarioButton.row(back),
-                ScenarioButton.row(nameField, saveButton.primary()));
-        Div columns = new Div(actionArea, side);
-        columns.addClassName("record-columns");
-        workspace = new Div(diagramArea, columns);
+                Widgets.box("scenario-actions", back),
+                Widgets.box("scenario-actions", nameField, saveButton.primary()));
+        workspace = new Div(diagramArea, Widgets.box("record-columns", actionArea, side));
         workspace.setVisible(false);
         feedback.getElement().setAttribute("role", "status").setAttribute("tabindex", "-1");
         Paragraph about = new Paragraph(getTranslation("scenarios.record.about") + " ");
@@ -137,13 +134,13 @@ final class ScenarioRecorderPanel extends Section {
     private void runAsync(Supplier<Playback> work, Consumer<EngineException> onError) {
         HtmlComponent progress = new HtmlComponent("progress");
         progress.getElement().setAttribute("aria-hidden", "true");
-        showMessage(ScenarioButton.row(progress, new Span(getTranslation("scenarios.record.playing"))));
+        showMessage(Widgets.box("scenario-actions", progress, new Span(getTranslation("scenarios.record.playing"))));
         workspace.setEnabled(false);
-        new BackgroundTask<>("scenarios", work, this::onResult, error -> {
+        BackgroundTask.run("scenarios", work, this::onResult, error -> {
             workspace.setEnabled(true);
             feedback.removeAll();
             onError.accept(error);
-        }).start(UI.getCurrent());
+        });
     }
 
     private void showMessage(Component content) {
@@ -249,14 +246,14 @@ final class ScenarioRecorderPanel extends Section {
     }
 
     private Div actionButtons(List<AvailableAction> actions, int selected) {
-        Div choices = ScenarioButton.row();
+        Div choices = Widgets.box("scenario-actions");
         choices.getElement()
                 .setAttribute("role", "group")
                 .setAttribute("aria-label", getTranslation("scenarios.record.open"));
         for (int i = 0; i < actions.size(); i++) {
             int index = i;
-            ScenarioButton choice =
-                    new ScenarioButton("record-offer-" + i, title(actions.get(i)), () -> showActions(index));
+            ActionButton choice =
+                    new ActionButton("record-offer-" + i, title(actions.get(i)), () -> showActions(index));
             choice.getElement()
                     .setAttribute("aria-pressed", String.valueOf(i == selected))
                     .setAttribute("data-step", actions.get(i).target());

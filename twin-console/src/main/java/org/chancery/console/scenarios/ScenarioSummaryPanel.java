@@ -1,5 +1,6 @@
 package org.chancery.console.scenarios;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -44,8 +45,7 @@ public class ScenarioSummaryPanel extends Div {
     }
 
     static Paragraph coverageLine(Coverage covered, Coverage total) {
-        Paragraph line = new Paragraph();
-        line.addClassName("scenario-shares");
+        Paragraph line = Widgets.styled(new Paragraph(), "scenario-shares");
         for (Part.Kind kind : Part.Kind.values()) {
             String code = kind.name().toLowerCase(Locale.ROOT);
             if (total.count(kind) > 0) {

@@ -1,5 +1,7 @@
 package org.chancery.console.scenarios;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlComponent;
@@ -36,8 +38,8 @@ public class ScenariosView extends AbstractDraftView {
     private final Div progress = new Div();
     private final Div summary = new Div();
     private final Div coverage = new Div();
-    private final ScenarioButton runAll = new ScenarioButton("run-all", t("scenarios.run-all"), this::runAll).primary();
-    private final ScenarioButton runOne = new ScenarioButton("run-one", t("scenarios.run-one"), this::runOne).primary();
+    private final ActionButton runAll = new ActionButton("run-all", t("scenarios.run-all"), this::runAll).primary();
+    private final ActionButton runOne = new ActionButton("run-one", t("scenarios.run-one"), this::runOne).primary();
     private final AtomicBoolean keepRunning = new AtomicBoolean();
     private transient DraftSession draft;
     private transient Optional<ScenarioEditorPanel> text = Optional.empty();
@@ -72,16 +74,14 @@ public class ScenariosView extends AbstractDraftView {
         text = selected.or(() -> files.stream().findFirst()).map(this::editor);
         list = new ScenarioList(draft, text.map(ScenarioEditorPanel::file).orElse(""));
         Div side = new Div(list);
-        Div top = ScenarioButton.row(runAll);
+        Div top = Widgets.box("scenario-actions", runAll);
         runAll.setVisible(!files.isEmpty());
         if (draft.canEdit()) {
-            top.add(new ScenarioButton("record", t("scenarios.record"), () -> navigate("record", "1")));
+            top.add(new ActionButton("record", t("scenarios.record"), () -> navigate("record", "1")));
             LabelledField name = LabelledField.textInput("scenario-name", t("scenarios.add.name"), "");
-            side.add(ScenarioButton.row(
-                    name, new ScenarioButton("scenario-add", t("scenarios.add"), () -> createScenario(name.value()))));
+            side.add(Widgets.box("scenario-actions", name, new ActionButton("scenario-add", t("scenarios.add"), () -> createScenario(name.value()))));
         }
-        Div columns = new Div(side, text.<Component>map(editor -> editor).orElseGet(this::emptyState));
-        columns.addClassName("scenario-columns");
+        Div columns = Widgets.box("scenario-columns", side, text.<Component>map(editor -> editor).orElseGet(this::emptyState));
         shown = null;
         showResults();
         return new Div(testDataWarning(), top, progress, summary, columns, coverage);
@@ -89,10 +89,10 @@ public class ScenariosView extends AbstractDraftView {
 
     /** Warms up while the user reads the page. Errors are reported when a scenario is run. */
     private void prepare(Actor actor, ModelFiles files) {
-        new BackgroundTask<>("scenarios", () -> {
+        BackgroundTask.run("scenarios", () -> {
                     context.workbench().scenarios().prepare(actor, files);
                     return files;
-                }, ready -> {}, error -> {}).start(UI.getCurrent());
+                }, ready -> {}, error -> {});
     }
 
     private Set<String> scenarioFiles() {
@@ -104,25 +104,21 @@ public class ScenariosView extends AbstractDraftView {
     }
 
     private Paragraph testDataWarning() {
-        Paragraph warning = new Paragraph(t("scenarios.invented"));
-        warning.addClassName("scenario-invented");
-        return warning;
+        return Widgets.styled(new Paragraph(t("scenarios.invented")), "scenario-invented");
     }
 
     private Paragraph emptyState() {
-        Paragraph none = new Paragraph(t("scenarios.none"));
-        none.addClassName("empty");
-        return none;
+        return Widgets.styled(new Paragraph(t("scenarios.none")), "empty");
     }
 
     private ScenarioEditorPanel editor(String file) {
-        Div actions = ScenarioButton.row(runOne);
+        Div actions = Widgets.box("scenario-actions", runOne);
         if (draft.canEdit()) {
             if (!results.isShared(file)) {
-                actions.add(new ScenarioButton(
+                actions.add(new ActionButton(
                         "record-on", t("scenarios.record.on"), () -> navigate("file", file, "record", "1")));
             }
-            actions.add(new ScenarioButton("scenario-remove", t("scenarios.remove"), () -> remove(file)));
+            actions.add(new ActionButton("scenario-remove", t("scenarios.remove"), () -> remove(file)));
         }
         return new ScenarioEditorPanel(context, draft, file, this::saveEditorText, actions);
     }
@@ -218,12 +214,11 @@ public class ScenariosView extends AbstractDraftView {
         bar.getElement().setAttribute("aria-hidden", "true");
         Span label = new Span(t("scenarios.preparing"));
         setRunning(true);
-        progress.add(ScenarioButton.row(
-                bar, label, new ScenarioButton("run-stop", t("scenarios.stop"), () -> keepRunning.set(false))));
+        progress.add(Widgets.box("scenario-actions", bar, label, new ActionButton("run-stop", t("scenarios.stop"), () -> keepRunning.set(false))));
         results.remove(selected);
         showStates();
         AtomicInteger completed = new AtomicInteger();
-        new BackgroundTask<>("scenarios", () -> context.workbench().scenarios().run(actor, files, selected, (result, left) -> {
+        BackgroundTask.run("scenarios", () -> context.workbench().scenarios().run(actor, files, selected, (result, left) -> {
                     int done = completed.incrementAndGet();
                     return BackgroundTask.access(ui, () -> {
                                 bar.getElement()
@@ -241,7 +236,7 @@ public class ScenariosView extends AbstractDraftView {
                 }, error -> {
                     setRunning(false);
                     showMessage(context.errors().banner(error, getLocale()));
-                }).start(UI.getCurrent());
+                });
     }
 
     private void setRunning(boolean running) {

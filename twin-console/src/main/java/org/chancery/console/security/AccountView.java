@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
@@ -54,9 +55,7 @@ public class AccountView extends AbstractConsoleView {
         Actor me = CurrentUser.actor();
         List<LoginService.NodeEntry> found = logins.entries(me, Optional.of(me.personId()), false, 0, RECENT_LIMIT);
         if (found.isEmpty()) {
-            Paragraph none = new Paragraph(t("logins.none"));
-            none.addClassName("muted");
-            return none;
+            return Widgets.muted(t("logins.none"));
         }
         DataTable rows = new DataTable(t("account.recent"), cells.headers());
         found.forEach(login -> rows.addRow(cells.of(login.entry()).toArray(Component[]::new)));

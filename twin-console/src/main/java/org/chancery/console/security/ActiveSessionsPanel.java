@@ -1,5 +1,7 @@
 package org.chancery.console.security;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -55,26 +57,18 @@ class ActiveSessionsPanel extends Section {
         }
         list.add(rows);
         if (all.size() > 2) {
-            list.add(button(getTranslation("sessions.end-others"), () -> end(registry.findByUser(person))));
+            list.add(new ActionButton(getTranslation("sessions.end-others"), () -> end(registry.findByUser(person))));
         }
     }
 
     private Component actionCell(ActiveLogin session) {
         if (isCurrent(session)) {
-            Span current = new Span(getTranslation("sessions.this"));
-            current.addClassName("tag");
-            return current;
+            return Widgets.span("tag", getTranslation("sessions.this"));
         }
-        NativeButton end = button(getTranslation("sessions.end"), () -> end(List.of(session)));
+        NativeButton end = new ActionButton(getTranslation("sessions.end"), () -> end(List.of(session)));
         end.setAriaLabel(getTranslation(
                 "sessions.end.named", time.dateTimeWithSeconds(session.began(), getLocale()), session.network()));
         return end;
-    }
-
-    private static NativeButton button(String text, Runnable action) {
-        NativeButton button = new NativeButton(text, click -> action.run());
-        button.addClassName("action");
-        return button;
     }
 
     static boolean isCurrent(ActiveLogin session) {

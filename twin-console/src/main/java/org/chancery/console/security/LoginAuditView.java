@@ -1,11 +1,11 @@
 package org.chancery.console.security;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Nav;
-import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.QueryParameters;
@@ -80,9 +80,7 @@ public class LoginAuditView extends AbstractConsoleView implements BeforeEnterOb
         this.errors = errors;
         this.cells = new LoginAuditCells(this, getLocale(), time);
         addClassName("wide");
-        Paragraph lead = new Paragraph(t("logins.lead"));
-        lead.addClassName("lead");
-        add(new H1(t("logins.title")), lead, list);
+        add(new H1(t("logins.title")), Widgets.lead(t("logins.lead")), list);
     }
 
     @Override
@@ -101,8 +99,7 @@ public class LoginAuditView extends AbstractConsoleView implements BeforeEnterOb
     }
 
     private Nav filters(Query query) {
-        Nav filters = new Nav();
-        filters.addClassName("filters");
+        Nav filters = Widgets.styled(new Nav(), "filters");
         filters.setAriaLabel(t("logins.filters"));
         for (boolean failures : List.of(false, true)) {
             RouterLink link =
@@ -124,9 +121,7 @@ public class LoginAuditView extends AbstractConsoleView implements BeforeEnterOb
         List<LoginService.NodeEntry> found =
                 logins.entries(CurrentUser.actor(), person, query.failures(), query.page() * PAGE_SIZE, PAGE_SIZE + 1);
         if (found.isEmpty()) {
-            Div empty = new Div(new Paragraph(t("logins.none")));
-            empty.addClassName("empty");
-            list.add(empty);
+            list.add(Widgets.emptyState(t("logins.none")));
             return;
         }
         list.add(table(found.stream().limit(PAGE_SIZE).toList(), query), pager(query, found.size() > PAGE_SIZE));
@@ -157,8 +152,7 @@ public class LoginAuditView extends AbstractConsoleView implements BeforeEnterOb
     }
 
     private Div pager(Query query, boolean more) {
-        Div pager = new Div();
-        pager.addClassName("pager");
+        Div pager = Widgets.box("pager");
         if (query.page() > 0) {
             pager.add(new Query(query.person(), query.failures(), query.page() - 1).link(t("logins.newer")));
         }

@@ -1,5 +1,7 @@
 package org.chancery.console.security;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -61,9 +63,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         form.setForgotPasswordButtonVisible(false);
         form.setI18n(i18n("login.wrong.title", t("login.wrong.text")));
         add(new H1(t("login.title")), errorArea, form, alternativeMethods(settings.provider()));
-        Paragraph check = new Paragraph(new Anchor("verify", t("login.verify")));
-        check.addClassName("hint");
-        add(check);
+        add(Widgets.styled(new Paragraph(new Anchor("verify", t("login.verify"))), "hint"));
         modules.stream()
                 .flatMap(module -> module.publicLinks().stream())
                 .forEach(link -> add(new Paragraph(new Anchor(link.path(), t(link.key())))));
@@ -87,11 +87,8 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
     }
 
     private Div alternativeMethods(LoginProperties.Provider provider) {
-        NativeButton passkey = new NativeButton(t("login.passkey"), click -> requestPasskey());
-        passkey.setId("with-passkey");
-        passkey.addClassName("action");
-        Div methods = new Div(new Paragraph(t("login.or")), passkey);
-        methods.addClassName("other-ways");
+        NativeButton passkey = new ActionButton("with-passkey", t("login.passkey"), this::requestPasskey);
+        Div methods = Widgets.box("other-ways", new Paragraph(t("login.or")), passkey);
         if (provider.isConfigured()) {
             Anchor providerLink =
                     new Anchor(OidcLoginFilter.LOGIN_PATH.substring(1), t("login.provider", provider.name()));

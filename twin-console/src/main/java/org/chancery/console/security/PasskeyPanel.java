@@ -1,5 +1,7 @@
 package org.chancery.console.security;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
@@ -54,8 +56,7 @@ class PasskeyPanel extends Section {
         name = LabelledField.textInput(
                 "passkey-name", getTranslation("passkeys.name"), getTranslation("passkeys.name.hint"));
         password = LabelledField.password("passkey-password", getTranslation("passkeys.password"));
-        NativeButton add = new NativeButton(getTranslation("passkeys.add"), click -> startRegistration());
-        add.addClassNames("action", "primary");
+        NativeButton add = new ActionButton(getTranslation("passkeys.add"), this::startRegistration).primary();
         feedback.getElement().setAttribute("tabindex", "-1");
         add(new H2(getTranslation("passkeys.title")), new Paragraph(getTranslation("passkeys.text")), feedback, list);
         add(new H3(getTranslation("passkeys.new")), name, password, add);
@@ -65,8 +66,7 @@ class PasskeyPanel extends Section {
     private void refresh() {
         errors.reportIn(list, () -> {
             List<Passkey> registered = passkeys.findByAccount(account);
-            Paragraph none = new Paragraph(getTranslation("passkeys.none"));
-            none.addClassName("muted");
+            Paragraph none = Widgets.muted(getTranslation("passkeys.none"));
             list.add(registered.isEmpty() ? none : table(registered));
         });
     }
@@ -74,8 +74,7 @@ class PasskeyPanel extends Section {
     private DataTable table(List<Passkey> registered) {
         DataTable rows = DataTable.translated("passkeys.title", "passkeys.name", "passkeys.added", "passkeys.used", "sessions.which");
         for (Passkey passkey : registered) {
-            NativeButton remove = new NativeButton(getTranslation("passkeys.remove"), click -> remove(passkey));
-            remove.addClassName("action");
+            NativeButton remove = new ActionButton(getTranslation("passkeys.remove"), () -> remove(passkey));
             remove.setAriaLabel(getTranslation("passkeys.remove.named", passkey.name()));
             String used = passkey.lastUse()
                     .map(use -> time.dateTime(use.at(), getLocale()))

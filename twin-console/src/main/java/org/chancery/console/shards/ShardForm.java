@@ -1,5 +1,7 @@
 package org.chancery.console.shards;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
@@ -25,7 +27,7 @@ class ShardForm extends Div {
     private final LabelledField name = LabelledField.textInput("shard-name", t("shard.name"), t("shard.name.hint"));
     private final LabelledField codes =
             LabelledField.textInput("shard-jurisdictions", t("shard.jurisdictions"), t("shard.jurisdictions.hint"));
-    private final NativeButton next = button("shards.next", "primary", this::showConfirmation);
+    private final NativeButton next = new ActionButton(t("shards.next"), this::showConfirmation).primary();
     private final Div fields = new Div(name, codes, next);
 
     ShardForm(ShardRegistry shards, ErrorMessages errors) {
@@ -45,9 +47,8 @@ class ShardForm extends Div {
             feedback.add(MessageBanner.problem(t("shards.not-added"), t("shards.incomplete")));
             return;
         }
-        NativeButton back = button("shards.back", "plain", this::backToEditing);
-        Div buttons = new Div(button("shards.confirm", "primary", () -> submit(shardName, jurisdictions)), back);
-        buttons.addClassName("links");
+        NativeButton back = new ActionButton(t("shards.back"), this::backToEditing).plain();
+        Div buttons = Widgets.box("links", new ActionButton(t("shards.confirm"), () -> submit(shardName, jurisdictions)).primary(), back);
         String text = t("shards.sure.text", String.join(t("list.and"), jurisdictions));
         feedback.add(MessageBanner.note(t("shards.sure", shardName), text, buttons));
         fields.setVisible(false);
@@ -71,12 +72,6 @@ class ShardForm extends Div {
         } catch (EngineException error) {
             feedback.add(errors.banner(error, t("shards.not-added"), getLocale()));
         }
-    }
-
-    private NativeButton button(String key, String style, Runnable action) {
-        NativeButton button = new NativeButton(t(key), click -> action.run());
-        button.addClassNames("action", style);
-        return button;
     }
 
     private String t(String key, Object... parameters) {

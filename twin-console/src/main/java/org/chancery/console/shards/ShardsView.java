@@ -1,5 +1,6 @@
 package org.chancery.console.shards;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -26,8 +27,7 @@ public class ShardsView extends AbstractConsoleView {
         super("shards.title");
         this.shards = shards;
         addClassName("wide");
-        Paragraph lead = new Paragraph(t("shards.lead"));
-        lead.addClassName("lead");
+        Paragraph lead = Widgets.lead(t("shards.lead"));
         rows = DataTable.translated("shards.title", "shard.title", "shard.jurisdictions", "peer.LEADER", "shard.state", "ledger.height");
         add(new H1(t("shards.title")), lead, rows, new ShardForm(shards, errors));
         refresh();

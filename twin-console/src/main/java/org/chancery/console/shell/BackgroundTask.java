@@ -16,8 +16,10 @@ import java.util.function.Consumer;
 public record BackgroundTask<T>(
         String name, Supplier<T> work, Consumer<T> onSuccess, Consumer<EngineException> onError) {
 
-    public void start(UI ui) {
-        start(ui, Runnable::run);
+    /** Starts a task for the current UI, whose result is always delivered. */
+    public static <T> void run(
+            String name, Supplier<T> work, Consumer<T> onSuccess, Consumer<EngineException> onError) {
+        new BackgroundTask<>(name, work, onSuccess, onError).start(UI.getCurrent(), Runnable::run);
     }
 
     /** @param delivery called with the UI locked; runs the callback that it receives, unless the result is stale */

@@ -1,8 +1,9 @@
 package org.chancery.console.sla;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
-import com.vaadin.flow.component.html.Paragraph;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -48,7 +49,7 @@ class SlaActionBar extends Div {
         if (permissions.extend()) {
             String days = formatter.days(status.limits().orElseThrow().extensionDays());
             add(new Div(
-                    hint(getTranslation("clock.extend.hint", days)),
+                    Widgets.muted(getTranslation("clock.extend.hint", days)),
                     button("clock.extend", () -> context.slaService().extend(CurrentUser.actor(), number))));
         }
         setVisible(getComponentCount() > 0);
@@ -72,18 +73,10 @@ class SlaActionBar extends Div {
                                 .filter(one -> one.name().equals(reason.value()))
                                 .findFirst()
                                 .orElseThrow(() -> new EngineException.InvalidInput("ground", "clock.ground", Map.of())));
-        return new Div(reason, hint(getTranslation("clock.pause.hint")), button("clock.pause", pause));
-    }
-
-    private static Paragraph hint(String text) {
-        Paragraph hint = new Paragraph(text);
-        hint.addClassName("muted");
-        return hint;
+        return new Div(reason, Widgets.muted(getTranslation("clock.pause.hint")), button("clock.pause", pause));
     }
 
     private NativeButton button(String key, Runnable action) {
-        NativeButton button = new NativeButton(getTranslation(key), click -> executor.accept(action, key + ".done"));
-        button.addClassName("action");
-        return button;
+        return new ActionButton(getTranslation(key), () -> executor.accept(action, key + ".done"));
     }
 }

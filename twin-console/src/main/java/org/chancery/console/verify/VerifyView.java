@@ -1,5 +1,6 @@
 package org.chancery.console.verify;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.Route;
@@ -16,10 +17,8 @@ public class VerifyView extends AbstractConsoleView {
     public VerifyView(DateTimeFormats time) {
         super("verify.title");
         addClassName("verify");
-        Paragraph lead = new Paragraph(t("verify.lead"));
-        lead.addClassName("lead");
-        Paragraph offline = new Paragraph(t("verify.offline"));
-        offline.addClassName("hint");
+        Paragraph lead = Widgets.lead(t("verify.lead"));
+        Paragraph offline = Widgets.hint(t("verify.offline"));
         add(new H1(t("verify.title")), lead, new ReceiptVerifierElement(time.zone()), offline);
     }
 }

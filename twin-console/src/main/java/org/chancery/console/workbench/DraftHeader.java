@@ -1,5 +1,6 @@
 package org.chancery.console.workbench;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -16,8 +17,7 @@ class DraftHeader extends Div {
     DraftHeader(WorkbenchContext context, DraftSession session, DraftTab currentTab, Runnable takeOver) {
         addClassName("draft-head");
         Draft draft = session.draft();
-        Anchor back = new Anchor("workbench", getTranslation("workbench.title"));
-        back.addClassName("back");
+        Anchor back = Widgets.styled(new Anchor("workbench", getTranslation("workbench.title")), "back");
         Span state = new Span(context.describeState(draft, session.actor(), getLocale()));
         state.addClassName("draft-state");
         Paragraph details = new Paragraph(
@@ -38,14 +38,11 @@ class DraftHeader extends Div {
             button.addClassName("link");
             details.add(button);
         }
-        Div name = new Div(back, new H1(draft.title()), details);
-        name.addClassName("draft-name");
-        add(name, tabs(draft, currentTab));
+        add(Widgets.box("draft-name", back, new H1(draft.title()), details), tabs(draft, currentTab));
     }
 
     private Nav tabs(Draft draft, DraftTab currentTab) {
-        Nav tabs = new Nav();
-        tabs.addClassName("draft-tabs");
+        Nav tabs = Widgets.styled(new Nav(), "draft-tabs");
         tabs.setAriaLabel(getTranslation("workbench.tabs"));
         for (DraftTab tab : DraftTab.values()) {
             Anchor link = new Anchor(tab.url(draft.id()), getTranslation("workbench.tab." + tab.code()));

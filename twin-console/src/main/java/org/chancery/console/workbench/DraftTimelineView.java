@@ -1,5 +1,6 @@
 package org.chancery.console.workbench;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -39,7 +40,7 @@ public class DraftTimelineView extends AbstractDraftView {
 
     @Override
     protected Component createContent(DraftSession draft) {
-        Div content = new Div(hint(t("timeline.lead")));
+        Div content = new Div(Widgets.hint(t("timeline.lead")));
         if (draft.canEdit()) {
             content.add(nameForm(draft));
         }
@@ -69,22 +70,17 @@ public class DraftTimelineView extends AbstractDraftView {
         LabelledField name = LabelledField.textInput(
                 "revision-name", t("timeline.name", draft.draft().revision()), "");
         name.inputElement().setAttribute("maxlength", String.valueOf(DraftService.MAX_NAME_LENGTH));
-        Div form = new Div(
-                name,
-                button(
+        return Widgets.box("revision-naming", name, button(
                         t("timeline.name.run"),
                         "action",
                         () -> drafts().nameRevision(draft.actor(), draft.draft().latestRevision(), name.value()),
                         t("timeline.named")));
-        form.addClassName("revision-naming");
-        return form;
     }
 
     private DataTable revisionTable(DraftSession draft, List<Revision> revisions) {
         DataTable rows = DataTable.translated("workbench.tab.timeline", "timeline.revision", "timeline.saved", "timeline.what", "act.column");
         for (Revision revision : revisions) {
-            Span name = new Span(revision.name());
-            name.addClassName("revision-name");
+            Span name = Widgets.styled(new Span(revision.name()), "revision-name");
             rows.addRow(
                             new Span(text(revision.number() + " "), name),
                             new Div(
@@ -112,8 +108,7 @@ public class DraftTimelineView extends AbstractDraftView {
 
     private Div actions(DraftSession draft, int number) {
         ModelRevisionRef.DraftRevision revision = new ModelRevisionRef.DraftRevision(draft.id(), number);
-        Div actions = new Div();
-        actions.addClassName("links");
+        Div actions = Widgets.box("links");
         if (number > 1) {
             actions.add(compareLink(
                     new ModelRevisionRef.DraftRevision(draft.id(), number - 1), revision, "timeline.compare.before"));
@@ -128,10 +123,7 @@ public class DraftTimelineView extends AbstractDraftView {
                         t("timeline.restore.done", number)));
             }
         }
-        Anchor export = new Anchor(ModelExportController.url(revision), t("timeline.export"));
-        export.setRouterIgnore(true);
-        export.getElement().setAttribute("download", true);
-        actions.add(export);
+        actions.add(Widgets.downloadLink(ModelExportController.url(revision), t("timeline.export")));
         return actions;
     }
 
@@ -145,7 +137,7 @@ public class DraftTimelineView extends AbstractDraftView {
         return new NativeDetails(
                 t("timeline.import"),
                 new Div(
-                        hint(t("timeline.import.hint")),
+                        Widgets.hint(t("timeline.import.hint")),
                         picker,
                         button(
                                 t("timeline.import.run"),
@@ -158,7 +150,7 @@ public class DraftTimelineView extends AbstractDraftView {
         return new NativeDetails(
                 t("timeline.discard"),
                 new Div(
-                        hint(t("timeline.discard.hint")),
+                        Widgets.hint(t("timeline.discard.hint")),
                         button(
                                 t("timeline.discard.run"),
                                 "action",
@@ -175,12 +167,6 @@ public class DraftTimelineView extends AbstractDraftView {
         });
         button.addClassName(style);
         return button;
-    }
-
-    private static Paragraph hint(String text) {
-        Paragraph hint = new Paragraph(text);
-        hint.addClassName("hint");
-        return hint;
     }
 
     private DraftService drafts() {

@@ -1,5 +1,7 @@
 package org.chancery.console.workbench;
 
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
@@ -21,15 +23,13 @@ abstract class NewDraftForm extends Section {
     NewDraftForm(String name) {
         this.name = name;
         getElement().setAttribute("data-way", name);
-        Paragraph hint = new Paragraph(text("hint"));
-        hint.addClassName("hint");
+        Paragraph hint = Widgets.styled(new Paragraph(text("hint")), "hint");
         error.addClassName("way-problem");
         error.getElement().setAttribute("role", "alert");
-        button = new NativeButton(text("run"), click -> {
+        button = new ActionButton(text("run"), () -> {
             error.setText("");
             submit();
         });
-        button.addClassName("action");
         add(new H3(text("title")), hint, fields, error, button);
     }
 

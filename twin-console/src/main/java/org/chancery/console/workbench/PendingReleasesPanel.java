@@ -1,9 +1,9 @@
 package org.chancery.console.workbench;
 
+import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
@@ -75,10 +75,7 @@ public class PendingReleasesPanel extends Section {
         String service = context.serviceTitle(bundled.service(), getLocale());
         MessageBanner banner = MessageBanner.note(getTranslation("enact.shipped", service), getTranslation("enact.shipped.text"));
         if (WorkbenchContext.canEdit(actor)) {
-            NativeButton button =
-                    new NativeButton(getTranslation("enact.shipped.begin"), click -> createDraft(bundled, banner));
-            button.addClassName("action");
-            banner.add(button);
+            banner.add(new ActionButton(getTranslation("enact.shipped.begin"), () -> createDraft(bundled, banner)));
         }
         return banner;
     }

@@ -1,8 +1,7 @@
 package org.chancery.console.workbench;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
-import com.vaadin.flow.component.html.Anchor;
-import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import java.time.LocalDate;
 import java.util.Locale;
@@ -59,24 +58,11 @@ public record ReleaseFormatter(WorkbenchContext context, Locale locale) {
     }
 
     public Component receiptLink(Optional<Long> leaf) {
-        return leaf.<Component>map(index -> downloadLink(
+        return leaf.<Component>map(index -> Widgets.downloadLink(
                         "api/receipts/" + index,
                         index + ".receipt",
                         message("enact.receipt.of", String.valueOf(index))))
                 .orElseGet(() -> new Span("–"));
-    }
-
-    public static Anchor downloadLink(String url, String file, String text) {
-        Anchor link = new Anchor(url, text);
-        link.getElement().setAttribute("download", file);
-        link.setRouterIgnore(true);
-        return link;
-    }
-
-    public static Paragraph muted(String text) {
-        Paragraph muted = new Paragraph(text);
-        muted.addClassName("muted");
-        return muted;
     }
 
     private String message(String key, Object... values) {

@@ -1,5 +1,6 @@
 package org.chancery.console.workbench;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -39,8 +40,7 @@ public class WorkbenchView extends AbstractConsoleView {
         super("workbench.title");
         this.context = context;
         addClassNames("wide", "workbench-list");
-        Paragraph lead = new Paragraph(t("workbench.lead"));
-        lead.addClassName("lead");
+        Paragraph lead = Widgets.lead(t("workbench.lead"));
         add(
                 new H1(t("workbench.title")),
                 lead,
@@ -48,11 +48,7 @@ public class WorkbenchView extends AbstractConsoleView {
                 new H2(t("workbench.drafts")),
                 drafts);
         if (WorkbenchContext.canEdit(actor)) {
-            Div forms = new Div(
-                    new ChangeServiceForm(context, activeVersions(), this::createAndOpen),
-                    new NewServiceForm(context, draftCreator, this::createAndOpen),
-                    new ImportDraftForm(context, this::createAndOpen));
-            forms.addClassName("draft-ways");
+            Div forms = Widgets.box("draft-ways", new ChangeServiceForm(context, activeVersions(), this::createAndOpen), new NewServiceForm(context, draftCreator, this::createAndOpen), new ImportDraftForm(context, this::createAndOpen));
             add(new H2(t("workbench.begin")), messages, forms);
         }
         showDrafts();
@@ -95,9 +91,7 @@ public class WorkbenchView extends AbstractConsoleView {
     }
 
     private Component createEmptyState() {
-        Div empty = new Div(new Paragraph(t("workbench.drafts.none")));
-        empty.addClassName("empty");
-        return empty;
+        return Widgets.emptyState(t("workbench.drafts.none"));
     }
 
     private DataTable createTable(String caption, List<Draft> listed) {
