@@ -1,5 +1,6 @@
 package org.chancery.engine.documents;
 
+import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.AesGcm;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +70,7 @@ record CaseDocumentStore(
 
     /** Writes the command's own record last, so its presence proves that all parts are stored. */
     private String store(Actor actor, String number, String name, byte[] content, Set<String> about) {
-        UUID commandId = DocumentContext.commandId();
+        UUID commandId = CommandIdContext.nextOrRandom();
         String id = RecordId.format(commandId);
         Set<String> persons = context.transactions().run(connection -> {
             CaseViewer author =
@@ -148,7 +149,7 @@ record CaseDocumentStore(
     }
 
     void withdraw(Actor actor, String number, String id) {
-        context.runAs(actor, DocumentContext.commandId(), connection -> {
+        context.runAs(actor, CommandIdContext.nextOrRandom(), connection -> {
             CaseViewer viewer = context.lockCase(connection, actor, number).requireOpen();
             DocumentRow row = DocumentRow.require(connection, number, id);
             if (!viewer.is(row.by())) {

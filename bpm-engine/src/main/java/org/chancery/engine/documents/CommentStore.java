@@ -1,5 +1,6 @@
 package org.chancery.engine.documents;
 
+import org.chancery.engine.identity.CommandIdContext;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -69,7 +70,7 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
         if (mentioned.size() > MAX_MENTIONS) {
             throw new NotPermitted("paper.too-many-mentioned", Map.of("most", MAX_MENTIONS));
         }
-        UUID commandId = DocumentContext.commandId();
+        UUID commandId = CommandIdContext.nextOrRandom();
         String id = RecordId.format(commandId);
         Set<String> persons = context.transactions().run(connection -> {
             CaseViewer author = context.requireViewer(connection, actor, number).requireStaff();
@@ -130,7 +131,7 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
     }
 
     void withdraw(Actor actor, String number, String id) {
-        context.runAs(actor, DocumentContext.commandId(), connection -> {
+        context.runAs(actor, CommandIdContext.nextOrRandom(), connection -> {
             CaseViewer viewer = context.lockCase(connection, actor, number).requireStaff();
             Comment comment = list(connection, viewer).stream()
                     .filter(one -> one.id().equals(id))
@@ -175,7 +176,7 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
     }
 
     void markMentionsRead(Actor actor, String number) {
-        context.runAs(actor, DocumentContext.commandId(), connection -> {
+        context.runAs(actor, CommandIdContext.nextOrRandom(), connection -> {
             context.lockCase(connection, actor, number).requireStaff();
             String sql = "update CH_MENTION set UNREAD_ = ? where CASE_NUMBER_ = ? and PERSON_ID_ = ? and UNREAD_ = ?";
             if (Jdbc.update(connection, sql, 0, number, actor.personId(), 1) > 0) {

@@ -88,11 +88,6 @@ record DocumentContext(
         return JointKey.readSubjects(ciphertext).stream().anyMatch(keys::isErased) ? State.ERASED : State.UNREADABLE;
     }
 
-    /** Returns the record id for the current command. */
-    static UUID commandId() {
-        return CommandIdContext.nextOrRandom();
-    }
-
     /** Runs a transaction as the actor. If it changes anything, its record gets this id. */
     void runAs(Actor actor, UUID id, Consumer<Connection> change) {
         CommandIdContext.runWith(id, () -> {

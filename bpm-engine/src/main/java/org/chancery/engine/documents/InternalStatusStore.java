@@ -1,5 +1,6 @@
 package org.chancery.engine.documents;
 
+import org.chancery.engine.identity.CommandIdContext;
 import java.sql.Connection;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DocumentService.InternalStatus;
@@ -25,7 +26,7 @@ record InternalStatusStore(DocumentContext context, WriteRateLimiter rateLimiter
     }
 
     void set(Actor actor, String number, InternalStatus status) {
-        context.runAs(actor, DocumentContext.commandId(), connection -> {
+        context.runAs(actor, CommandIdContext.nextOrRandom(), connection -> {
             CaseViewer staff =
                     context.lockCase(connection, actor, number).requireStaff().requireOpen();
             if (get(connection, staff) == status) {

@@ -1,5 +1,6 @@
 package org.chancery.engine.documents;
 
+import org.chancery.engine.identity.CommandIdContext;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -72,7 +73,7 @@ record TaskDraftStore(
                             field,
                             key.encrypt(encryptionContext(actor.personId(), taskId, field), toJson(values.get(field))));
                 }));
-        context.runAs(actor, DocumentContext.commandId(), connection -> {
+        context.runAs(actor, CommandIdContext.nextOrRandom(), connection -> {
             int revision = revision(connection, taskId);
             requireAssigned(actor, taskId);
             Map<String, Object> before = load(connection, actor.personId(), taskId)

@@ -1,5 +1,7 @@
 package org.chancery.engine.rest;
 
+import org.chancery.engine.EngineModules;
+import java.util.ResourceBundle;
 import static org.chancery.engine.json.JsonCodec.JSON;
 
 import jakarta.servlet.http.HttpServletResponse;
@@ -58,7 +60,7 @@ record RestErrorResponse(int status, Optional<Integer> retryAfter, Map<String, O
     private static Map<String, Object> body(String type, String reason, Map<String, Object> details, Locale locale) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("type", type);
-        body.put("message", RestMessages.format(reason, details, locale));
+        body.put("message", message(reason, details, locale));
         body.put("reason", reason);
         Map<String, Object> texts = new LinkedHashMap<>();
         details.forEach((name, value) -> texts.put(name, String.valueOf(value)));
@@ -73,14 +75,14 @@ record RestErrorResponse(int status, Optional<Integer> retryAfter, Map<String, O
                     .forEach(problem -> problems.add(Map.of(
                             "field", problem.field(),
                             "reason", problem.code(),
-                            "message", RestMessages.format(problem.code(), problem.details(), locale))));
+                            "message", message(problem.code(), problem.details(), locale))));
         } else if (error instanceof EngineException.ModelRefused model) {
             model.findings()
                     .forEach(finding -> problems.add(Map.of(
                             "resource", finding.resource(),
                             "element", finding.element(),
                             "reason", finding.code(),
-                            "message", RestMessages.format(finding.code(), finding.details(), locale))));
+                            "message", message(finding.code(), finding.details(), locale))));
         }
         return problems;
     }
@@ -91,5 +93,26 @@ record RestErrorResponse(int status, Optional<Integer> retryAfter, Map<String, O
         response.setContentType("application/json");
         response.setCharacterEncoding("UTF-8");
         response.getOutputStream().write(JSON.writeValueAsString(body).getBytes(StandardCharsets.UTF_8));
+    }
+
+
+
+
+    
+
+    /** Resolves a message code to Chinese or English text. */
+    private static String message(String code, Map<String, Object> details, Locale requested) {
+        Locale language = "zh".equals(requested.getLanguage()) ? Locale.SIMPLIFIED_CHINESE : Locale.ENGLISH;
+        for (String name : EngineModules.messageBundles()) {
+            ResourceBundle bundle = ResourceBundle.getBundle(name, language);
+            if (bundle.containsKey(code)) {
+                String text = bundle.getString(code);
+                for (Map.Entry<String, Object> detail : details.entrySet()) {
+                    text = text.replace("{" + detail.getKey() + "}", String.valueOf(detail.getValue()));
+                }
+                return text;
+            }
+        }
+        return code; // a custom field check's code, whose text is in its service's bundle
     }
 }
