@@ -10,19 +10,13 @@ import org.chancery.engine.persistence.Jdbc;
  * Stores the normalised public texts of cases in {@code CH_TERM}. They are copies of engine variables, so they contain
  * no personal data (I6).
  */
-final class SearchTermRepository {
+record SearchTermRepository(Connection connection) {
 
     /** In code points, because PostgreSQL rejects long keys. Longer texts are matched by their prefix. */
     private static final int MAX_TERM_LENGTH = 100;
 
     /** A field of the case with this root process instance. */
     record Hit(String rootId, String field) {}
-
-    private final Connection connection;
-
-    SearchTermRepository(Connection connection) {
-        this.connection = connection;
-    }
 
     /**
      * Locks the case row, which prevents duplicate inserts of its terms.

@@ -15,17 +15,10 @@ import org.operaton.bpm.engine.impl.util.ClockUtil;
 /**
  * Adds case transitions that are not in the engine's history to the current transaction's record: commitments to
  * personal fields, the public status, deadlines and recorded deviations. Does nothing if the connection is not gated.
+ *
+ * @param rootId root process instance of the case
  */
-public final class CaseEventRecorder {
-
-    private final Connection connection;
-    private final String rootId;
-
-    /** @param rootId root process instance of the case */
-    public CaseEventRecorder(Connection connection, String rootId) {
-        this.connection = connection;
-        this.rootId = rootId;
-    }
+public record CaseEventRecorder(Connection connection, String rootId) {
 
     /** @param commitments commitment by field; see {@link PersonalFieldRepository#put} */
     public void recordEntered(Map<String, String> commitments) {

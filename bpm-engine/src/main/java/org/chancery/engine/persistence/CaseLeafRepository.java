@@ -5,15 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.gate.RecordDigests;
 
-/** Maps cases to ledger leaves, using the rows that the commit gate writes with every transaction. */
-public final class CaseLeafRepository {
-
-    private final Connection connection;
-
-    /** @param connection the current transaction's connection */
-    public CaseLeafRepository(Connection connection) {
-        this.connection = connection;
-    }
+/**
+ * Maps cases to ledger leaves, using the rows that the commit gate writes with every transaction.
+ *
+ * @param connection the current transaction's connection
+ */
+public record CaseLeafRepository(Connection connection) {
 
     /** Returns the case's leaf indexes in ascending order. */
     public List<Long> findByCase(String caseNumber) {

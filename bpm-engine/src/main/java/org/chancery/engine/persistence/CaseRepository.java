@@ -14,17 +14,14 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.CityServices;
 
-/** Accesses {@code CH_CASE}. Every write uses the primary key, so its row image can be derived directly. */
-public final class CaseRepository {
+/**
+ * Accesses {@code CH_CASE}. Every write uses the primary key, so its row image can be derived directly.
+ *
+ * @param connection the current transaction's connection
+ */
+public record CaseRepository(Connection connection) {
 
     private static final int MAX_JURISDICTION_LENGTH = 64;
-
-    private final Connection connection;
-
-    /** @param connection the current transaction's connection */
-    public CaseRepository(Connection connection) {
-        this.connection = connection;
-    }
 
     public void insert(CaseEntity caseEntity) {
         Jdbc.update(

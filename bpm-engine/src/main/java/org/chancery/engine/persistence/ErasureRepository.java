@@ -19,8 +19,10 @@ import org.chancery.engine.ErasureService.State;
 /**
  * Accesses {@code CH_ERASURE} and {@code CH_ERASURE_KEY}. Every write uses the primary key, so its row image can be
  * derived directly.
+ *
+ * @param connection the current transaction's connection
  */
-public final class ErasureRepository {
+public record ErasureRepository(Connection connection) {
 
     /** SQL condition for any erasure table: confirmed but not executed, or not yet purged on every voter. */
     public static final String UNFINISHED = "STATE_ = 'CONFIRMED' or STATE_ = 'ERASED' and PENDING_ <> ''";
@@ -28,13 +30,6 @@ public final class ErasureRepository {
     /** Order and limit for display. Queries that execute erasures have no limit. */
     public static final String DISPLAY_ORDER = " order by case when STATE_ = 'REQUESTED' then 0 else 1 end,"
             + " REQUESTED_AT_ desc, ID_ fetch next 500 rows only";
-
-    private final Connection connection;
-
-    /** @param connection the current transaction's connection */
-    public ErasureRepository(Connection connection) {
-        this.connection = connection;
-    }
 
     /** Locks the case against concurrent decisions until the transaction ends. */
     public void lockCase(String caseNumber) {

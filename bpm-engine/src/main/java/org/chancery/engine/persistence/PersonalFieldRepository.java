@@ -19,13 +19,12 @@ import org.chancery.ledger.SubjectKeyStore;
  * ({@link FormField#subject}). A field is stored under its field key. Each entry in a list of persons is stored under
  * the list key and its index, e.g. {@code holders[0]}, with its own subject key. Each row identifies its subject
  * ({@link CaseSubjectIds}), so erasing a key makes exactly that person's rows unreadable.
+ *
+ * @param connection the current transaction's connection
  */
-public final class PersonalFieldRepository {
+public record PersonalFieldRepository(Connection connection, SubjectKeyStore keys) {
 
     private static final Pattern ENTRY = Pattern.compile("(.+)\\[(\\d+)]");
-
-    private final Connection connection;
-    private final SubjectKeyStore keys;
 
     /**
      * The currently readable content of a personal field.
@@ -60,12 +59,6 @@ public final class PersonalFieldRepository {
 
     /** A row as stored, still encrypted. */
     public record EncryptedRow(String field, String personId, byte[] ciphertext) {}
-
-    /** @param connection the current transaction's connection */
-    public PersonalFieldRepository(Connection connection, SubjectKeyStore keys) {
-        this.connection = connection;
-        this.keys = keys;
-    }
 
     /**
      * Inserts or replaces a field.

@@ -11,17 +11,14 @@ import java.util.stream.Collectors;
 import org.chancery.engine.identity.TaskAssignment;
 import org.operaton.bpm.engine.task.Task;
 
-/** Loads the candidates of many open tasks in one query. */
-public final class TaskAssignmentRepository {
+/**
+ * Loads the candidates of many open tasks in one query.
+ *
+ * @param connection the current transaction's connection
+ */
+public record TaskAssignmentRepository(Connection connection) {
 
     private record Candidate(String task, String group, String person) {}
-
-    private final Connection connection;
-
-    /** @param connection the current transaction's connection */
-    public TaskAssignmentRepository(Connection connection) {
-        this.connection = connection;
-    }
 
     /** @return assignment by task id; a task completed concurrently has no candidates */
     public Map<String, TaskAssignment> findAll(List<Task> tasks) {

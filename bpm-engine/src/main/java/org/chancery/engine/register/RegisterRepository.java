@@ -16,8 +16,10 @@ import org.chancery.engine.persistence.Jdbc;
 /**
  * Stores registers and counters in two tables, in the current transaction. Every write uses the primary key and plain
  * values, so its row image can be derived from its parameters.
+ *
+ * @param connection the transaction's connection; not committed or closed by this class
  */
-public final class RegisterRepository implements RegisterStore {
+public record RegisterRepository(Connection connection) implements RegisterStore {
 
     /** Creates the tables at genesis, on both H2 and PostgreSQL. */
     public static final List<String> DDL = List.of(
@@ -29,13 +31,6 @@ public final class RegisterRepository implements RegisterStore {
 
     private static final String LOCK_COUNTER = "select VALUE_ from CH_COUNTER where NAME_ = ? for update";
     private static final String INTEGRITY_VIOLATION = "23";
-
-    private final Connection connection;
-
-    /** @param connection the transaction's connection; not committed or closed by this class */
-    public RegisterRepository(Connection connection) {
-        this.connection = connection;
-    }
 
     @Override
     public Optional<String> find(String register, String key) {

@@ -19,7 +19,7 @@ import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.persistence.Jdbc;
 
 /** Accesses {@code CH_CLOCK} and the clock columns of {@code CH_CASE} that lists read. */
-final class SlaClockRepository {
+record SlaClockRepository(Connection connection) {
 
     /**
      * A case's stored clock.
@@ -29,12 +29,6 @@ final class SlaClockRepository {
      */
     record StoredClock(
             SlaDates dates, Optional<SlaClockHistory> history, Optional<Instant> ended, Optional<Instant> closedLate) {}
-
-    private final Connection connection;
-
-    SlaClockRepository(Connection connection) {
-        this.connection = connection;
-    }
 
     /** Locks the case row, which serialises clock changes and the end of the case. */
     void lock(String number) {
