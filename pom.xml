@@ -56,7 +56,7 @@
     <jts.version>1.20.0</jts.version>
     <re2j.version>1.8</re2j.version>
     <hivemq-client.version>1.4.2</hivemq-client.version>
-    <swagger.version>2.2.55</swagger.version>
+    <springdoc.version>3.1.0</springdoc.version>
     <archunit.version>1.5.0</archunit.version>
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.11.3</axe.version>

@@ -17,6 +17,7 @@ import org.chancery.engine.node.LogOnlyNode;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
+import org.springdoc.core.configuration.SpringDocConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -37,6 +38,7 @@ import org.springframework.web.servlet.function.ServerResponse;
 @EnableAutoConfiguration(
         exclude = {
             SpringBootAutoConfiguration.class,
+            SpringDocConfiguration.class,
             SpringSecurityAutoConfiguration.class,
             VaadinScopesConfig.class,
             UserDetailsServiceAutoConfiguration.class
