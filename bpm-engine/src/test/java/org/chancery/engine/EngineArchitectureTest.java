@@ -9,18 +9,27 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Date;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.chancery.ledger.verify.AnchorVerifier;
+import org.junit.jupiter.api.Test;
 
 /** Package dependency rules for the engine module. */
 @AnalyzeClasses(packages = "org.chancery.engine", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -128,4 +137,29 @@ class EngineArchitectureTest {
     @ArchTest
     static final ArchRule noGenericClassSuffixes =
             noClasses().should().haveNameMatching(".*(Util|Utils|Helper|Manager|Impl|Common)(\\$.*)?");
+
+    /** Reads the sources, because ArchUnit does not see SQL. Covers the feature modules too. */
+    @Test
+    void onlyTheCaseHistoryServiceReadsOperatonHistory() throws IOException {
+        // A table name on its own is allowed: it selects row images from the ledger, not rows from the database.
+        Pattern access = Pattern.compile("getHistoryService|ACT_HI_\\w++(?!\")|(?<!\")ACT_HI_");
+        List<Path> roots;
+        try (Stream<Path> features = Files.list(Path.of("../features"))) {
+            roots = Stream.concat(Stream.of(Path.of(".")), features)
+                    .map(module -> module.resolve("src/main/java"))
+                    .filter(Files::isDirectory)
+                    .toList();
+        }
+        List<String> readers = new ArrayList<>();
+        for (Path root : roots) {
+            try (Stream<Path> sources = Files.walk(root)) {
+                for (Path source : sources.filter(Files::isRegularFile).toList()) {
+                    if (access.matcher(Files.readString(source)).find()) {
+                        readers.add(source.getFileName().toString());
+                    }
+                }
+            }
+        }
+        assertThat(readers).containsExactly("CaseHistoryService.java");
+    }
 }

@@ -24,8 +24,8 @@ import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseHistoryService.EndedTask;
 import org.chancery.engine.persistence.CaseRepository;
-import org.operaton.bpm.engine.history.HistoricTaskInstance;
 
 /** Corrects variables of a case's root process. Only form input can be edited, and the form's validation applies. */
 record CaseVariableEditor(RunningCaseOperations cases, DeploymentResourceCache files, FormInputValidator input) {
@@ -112,12 +112,12 @@ record CaseVariableEditor(RunningCaseOperations cases, DeploymentResourceCache f
      */
     private Set<String> reviewedFields(CaseEntity file) {
         Set<String> reviewed = new HashSet<>();
-        for (HistoricTaskInstance task : cases.completedTasks(file)) {
-            ProcessMetadata process = files.process(task.getProcessDefinitionId());
-            String element = task.getTaskDefinitionKey();
+        for (EndedTask task : cases.history().findCompletedTasks(file.rootId())) {
+            ProcessMetadata process = files.process(task.definitionId());
+            String element = task.element();
             String form = process.taskForms().get(element);
             if (form != null && !process.taskGroups().get(element).isEmpty()) {
-                files.form(task.getProcessDefinitionId(), form).fields().forEach(field -> reviewed.add(field.key()));
+                files.form(task.definitionId(), form).fields().forEach(field -> reviewed.add(field.key()));
             }
         }
         return reviewed;

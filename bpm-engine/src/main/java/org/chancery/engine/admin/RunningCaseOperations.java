@@ -11,11 +11,10 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseRepository;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.RuntimeService;
-import org.operaton.bpm.engine.history.HistoricActivityInstance;
-import org.operaton.bpm.engine.history.HistoricTaskInstance;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.runtime.ActivityInstance;
@@ -108,34 +107,20 @@ record RunningCaseOperations(ProcessEngine engine) {
 
     /** Returns the elements that the instance has entered. */
     Set<String> visited(String process) {
-        return activityHistory(process)
-                .map(activity -> modelElementId(activity.getActivityId()))
+        return history().findActivities(process).stream()
+                .map(activity -> modelElementId(activity.element()))
                 .collect(Collectors.toSet());
     }
 
     /** Returns the elements that the instance has completed at least once. */
     Set<String> completed(String process) {
-        return activityHistory(process)
-                .filter(activity -> activity.getEndTime() != null && !activity.isCanceled())
-                .map(activity -> modelElementId(activity.getActivityId()))
+        return history().findActivities(process).stream()
+                .filter(activity -> activity.completed().isPresent())
+                .map(activity -> modelElementId(activity.element()))
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the completed user tasks in all of the case's processes, each with its version at that time. */
-    List<HistoricTaskInstance> completedTasks(CaseEntity file) {
-        return engine.getHistoryService()
-                .createHistoricTaskInstanceQuery()
-                .rootProcessInstanceId(file.rootId())
-                .taskDeleteReason("completed")
-                .list();
-    }
-
-    private Stream<HistoricActivityInstance> activityHistory(String process) {
-        return engine
-                .getHistoryService()
-                .createHistoricActivityInstanceQuery()
-                .processInstanceId(process)
-                .list()
-                .stream();
+    CaseHistoryService history() {
+        return new CaseHistoryService(engine);
     }
 }

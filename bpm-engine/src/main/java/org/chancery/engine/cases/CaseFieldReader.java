@@ -16,9 +16,9 @@ import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.model.TemplateHandler;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.ledger.SubjectKeyStore;
-import org.operaton.bpm.engine.HistoryService;
 
 /**
  * Reads the entered and decided values of a case that a user may see: start form fields, then task form fields, in form
@@ -26,23 +26,18 @@ import org.operaton.bpm.engine.HistoryService;
  */
 final class CaseFieldReader {
 
-    private final HistoryService history;
+    private final CaseHistoryService history;
     private final DefaultModelService models;
     private final SubjectKeyStore keys;
 
-    CaseFieldReader(HistoryService history, DefaultModelService models, SubjectKeyStore keys) {
+    CaseFieldReader(CaseHistoryService history, DefaultModelService models, SubjectKeyStore keys) {
         this.history = history;
         this.models = models;
         this.keys = keys;
     }
 
     List<Field> read(Connection connection, CaseEntity caseEntity, Visibility visibility) {
-        Map<String, Object> variables = new HashMap<>();
-        history.createHistoricVariableInstanceQuery()
-                .processInstanceId(caseEntity.rootId())
-                .disableBinaryFetching()
-                .list()
-                .forEach(variable -> variables.put(variable.getName(), variable.getValue()));
+        Map<String, Object> variables = history.findVariables(caseEntity.rootId());
         return read(
                 caseEntity,
                 visibility,

@@ -1,16 +1,16 @@
 package org.chancery.engine.cases;
 
-import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseHistoryService;
+import org.chancery.engine.persistence.CaseHistoryService.ActivityRun;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.runtime.ActivityInstance;
 
@@ -24,14 +24,6 @@ final class CasePositionReader {
         this.engine = engine;
         this.files = files;
     }
-
-    /**
-     * An activity instance.
-     *
-     * @param entered the start time, in any increasing unit
-     * @param completed the end time in the same unit; empty if it is active or was cancelled
-     */
-    record ActivityRun(String element, long entered, Optional<Long> completed) {}
 
     /** Returns the element's id in the diagram, which has no separate multi-instance body. */
     static String diagramId(String element) {
@@ -62,19 +54,7 @@ final class CasePositionReader {
 
     List<String> passedElements(CaseEntity caseEntity) {
         return passedElements(
-                engine
-                        .getHistoryService()
-                        .createHistoricActivityInstanceQuery()
-                        .processInstanceId(caseEntity.rootId())
-                        .list()
-                        .stream()
-                        .map(item -> new ActivityRun(
-                                item.getActivityId(),
-                                item.getStartTime().getTime(),
-                                Optional.ofNullable(item.getEndTime())
-                                        .filter(end -> !item.isCanceled())
-                                        .map(Date::getTime)))
-                        .toList(),
+                new CaseHistoryService(engine).findActivities(caseEntity.rootId()),
                 files.process(caseEntity.definitionId()));
     }
 

@@ -17,6 +17,7 @@ import org.chancery.engine.backtest.DecisionReevaluator;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -53,7 +54,7 @@ public final class DefaultCaseService implements CaseService {
         this.transactions = transactions;
         this.starter = starter;
         this.rights = rights;
-        this.fields = new CaseFieldReader(engine.getHistoryService(), models, keys);
+        this.fields = new CaseFieldReader(new CaseHistoryService(engine), models, keys);
         this.position = new CasePositionReader(engine, models.files());
         this.trail = new AuditTrailReader(ledger, models.files(), decryptor);
         this.receipts = new CaseReceiptFactory(ledger, models.files(), keys, decryptor);

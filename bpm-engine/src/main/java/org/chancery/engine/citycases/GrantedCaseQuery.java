@@ -2,7 +2,6 @@ package org.chancery.engine.citycases;
 
 import java.sql.Connection;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +11,7 @@ import org.chancery.engine.CityCaseService.Grant;
 import org.chancery.engine.CityServices;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.TemplateHandler;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.Jdbc;
 
 /** Queries what closed cases have granted. */
@@ -41,12 +41,7 @@ record GrantedCaseQuery(Connection connection, DeploymentResourceCache files) {
     }
 
     private Grant toGrant(ClosedCase closed, Set<String> facts) {
-        Map<String, String> texts = new HashMap<>();
-        Jdbc.query(
-                connection,
-                "select NAME_, TEXT_ from ACT_HI_VARINST where PROC_INST_ID_ = ? and TEXT_ is not null",
-                row -> texts.put(row.getString(1), row.getString(2)),
-                closed.root());
+        Map<String, String> texts = CaseHistoryService.findTextVariables(connection, closed.root());
         Map<String, String> issued = new TreeMap<>();
         for (TemplateHandler template :
                 files.process(closed.definition()).templates().values()) {

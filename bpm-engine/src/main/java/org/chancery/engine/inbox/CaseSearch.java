@@ -11,9 +11,9 @@ import org.chancery.engine.CaseService.Summary;
 import org.chancery.engine.InboxService;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseNumberGenerator;
 import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
 
 /** Finds open and ended cases by exact keys, so the cost does not grow with the number of cases. */
@@ -57,13 +57,7 @@ record CaseSearch(TransactionRunner transactions, CaseAccessPolicy rights) {
     /** Finds a case by its process instance id or the id of a current or past task. */
     private static Optional<CaseEntity> findById(Connection connection, String query) {
         String id = NON_ID_CHARACTER.matcher(query).replaceAll("").toLowerCase(Locale.ROOT);
-        List<String> rootIds = Jdbc.query(
-                connection,
-                "select ROOT_PROC_INST_ID_ from ACT_HI_TASKINST where ID_ = ? and ROOT_PROC_INST_ID_ is not null",
-                row -> row.getString(1),
-                id);
-        return id.isEmpty()
-                ? Optional.empty()
-                : new CaseRepository(connection).findByRoot(rootIds.isEmpty() ? id : rootIds.getFirst());
+        String rootId = CaseHistoryService.findRootOfTask(connection, id).orElse(id);
+        return id.isEmpty() ? Optional.empty() : new CaseRepository(connection).findByRoot(rootId);
     }
 }

@@ -13,11 +13,11 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.RepositoryService;
-import org.operaton.bpm.engine.history.UserOperationLogEntry;
 import org.operaton.bpm.engine.repository.Deployment;
 import org.operaton.bpm.engine.repository.DeploymentBuilder;
 import org.operaton.bpm.engine.repository.ProcessApplicationDeployment;
@@ -94,21 +94,7 @@ public final class DefaultModelService implements ModelService {
                 definition.getVersion(),
                 files.sha256(definition),
                 Instant.ofEpochMilli(deployment.getDeploymentTime().getTime()),
-                deployedBy(deployment.getId()));
-    }
-
-    /** Returns the person who requested the deployment; empty if the node itself deployed it. */
-    private String deployedBy(String deploymentId) {
-        return engine
-                .getHistoryService()
-                .createUserOperationLogQuery()
-                .deploymentId(deploymentId)
-                .operationType(UserOperationLogEntry.OPERATION_TYPE_CREATE)
-                .list()
-                .stream()
-                .map(UserOperationLogEntry::getUserId)
-                .findFirst()
-                .orElse("");
+                new CaseHistoryService(engine).findDeployer(deployment.getId()).orElse(""));
     }
 
     @Override

@@ -15,9 +15,9 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.model.dom.BpmnDom;
 import org.chancery.engine.model.lint.BpmnLinter;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.Jdbc;
 import org.operaton.bpm.engine.ProcessEngine;
-import org.operaton.bpm.engine.history.UserOperationLogEntry;
 import org.operaton.bpm.engine.repository.DeploymentBuilder;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 
@@ -34,7 +34,7 @@ public record DeploymentHistory(ProcessEngine engine, DeploymentResourceCache fi
     public record Deployment(ModelRevisionRef.DeployedVersion version, String id, Instant at) {}
 
     /** The origin of the latest version of a process or decision. */
-    private record Source(String findDeploymentId, String file) {}
+    private record Source(String deploymentId, String file) {}
 
     /** Returns the versions of a process, newest first. */
     public static List<Deployment> findVersions(Connection connection, String process) {
@@ -105,7 +105,7 @@ public record DeploymentHistory(ProcessEngine engine, DeploymentResourceCache fi
     public List<String> findConflictingKeys(
             Connection connection, Optional<ModelRevisionRef.DeployedVersion> base, ModelFiles draft) {
         Optional<String> baseDeployment = base.flatMap(version -> findDeploymentId(connection, version));
-        Predicate<Source> other = source -> !baseDeployment.equals(Optional.of(source.findDeploymentId()));
+        Predicate<Source> other = source -> !baseDeployment.equals(Optional.of(source.deploymentId()));
         Stream<String> processes = processKeys(draft).stream()
                 .filter(key ->
                         findSource(connection, PROCESSES, key).filter(other).isPresent());
@@ -113,7 +113,7 @@ public record DeploymentHistory(ProcessEngine engine, DeploymentResourceCache fi
                 .flatMap(file -> decisionKeys(file)
                         .filter(key -> findSource(connection, DECISIONS, key)
                                 .filter(other)
-                                .flatMap(source -> files.text(source.findDeploymentId(), source.file()))
+                                .flatMap(source -> files.text(source.deploymentId(), source.file()))
                                 .filter(text -> !text.equals(draft.texts().get(file.name())))
                                 .filter(text -> !baseDeployment
                                         .flatMap(id -> files.text(id, file.name()))
@@ -143,12 +143,8 @@ public record DeploymentHistory(ProcessEngine engine, DeploymentResourceCache fi
                                 .flatMap(DeploymentHistory::decisionKeys)
                                 .map(key -> findSource(connection, DECISIONS, key)))
                 .flatMap(Optional::stream)
-                .anyMatch(source -> engine.getHistoryService()
-                                .createUserOperationLogQuery()
-                                .deploymentId(source.findDeploymentId())
-                                .operationType(UserOperationLogEntry.OPERATION_TYPE_CREATE)
-                                .count()
-                        > 0);
+                .map(source -> new CaseHistoryService(engine).findDeployer(source.deploymentId()))
+                .anyMatch(Optional::isPresent);
     }
 
     private static Optional<Source> findSource(Connection connection, String table, String key) {

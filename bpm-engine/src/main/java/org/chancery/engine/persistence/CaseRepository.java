@@ -129,11 +129,7 @@ public final class CaseRepository {
         }
         for (WorkScope scope : scopes) {
             if (!scope.groups().isEmpty()) {
-                conditions.append(" or " + scope.covers("c", values)
-                        + " and exists (select 1 from ACT_HI_IDENTITYLINK l where l.ROOT_PROC_INST_ID_ = c.ROOT_ID_"
-                        + " and l.TYPE_ = 'candidate' and l.GROUP_ID_ in ("
-                        + placeholders(scope.groups().size()) + "))");
-                values.addAll(scope.groups());
+                conditions.append(" or " + CaseHistoryService.handledWithin(scope, values));
             }
         }
         return page("(c.APPLICANT_ = ?" + conditions + ")", values, query, offset, limit);
@@ -163,18 +159,7 @@ public final class CaseRepository {
 
     /** Returns whether one of the groups has or had a task in the case. */
     public boolean hasTaskForGroups(String rootId, Collection<String> groups) {
-        if (groups.isEmpty()) {
-            return false;
-        }
-        List<Object> values = new ArrayList<>(List.of(rootId));
-        values.addAll(groups);
-        return !Jdbc.query(
-                        connection,
-                        "select l.ID_ from ACT_HI_IDENTITYLINK l where l.ROOT_PROC_INST_ID_ = ?"
-                                + " and l.TYPE_ = 'candidate' and l.GROUP_ID_ in (" + placeholders(groups.size()) + ")",
-                        row -> row.getString(1),
-                        values.toArray())
-                .isEmpty();
+        return !groups.isEmpty() && CaseHistoryService.hasTaskForGroups(connection, rootId, groups);
     }
 
     /** Returns the error code with which a module {@linkplain CaseExtension#vetoAccess vetoes} the user's access. */

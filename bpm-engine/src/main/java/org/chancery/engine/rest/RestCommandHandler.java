@@ -23,9 +23,8 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.identity.RequestTraceContext;
-import org.operaton.bpm.engine.HistoryService;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.operaton.bpm.engine.ManagementService;
-import org.operaton.bpm.engine.history.HistoricProcessInstance;
 
 /**
  * Handles the REST commands that must behave as in the console: submitting an application, and claiming, releasing and
@@ -110,22 +109,18 @@ public final class RestCommandHandler {
                     .ifPresent(submission ->
                             response.setHeader(RequestTraceContext.LEAF_HEADER, ledger + submission.leaf()));
         }
-        HistoryService history = shards.get(shard).engine().getHistoryService();
-        HistoricProcessInstance instance = history.createHistoricProcessInstanceQuery()
-                .processInstanceBusinessKey(number)
-                .rootProcessInstances()
-                .singleResult();
+        var instance = new CaseHistoryService(shards.get(shard).engine()).rootProcess(number);
         String self = request.getRequestURL().toString().replaceFirst("(/engine/[a-z0-9]+)?/process-definition/.*", "")
                 + (shard.equals(ShardRegistry.MAIN) ? "" : "/engine/" + shard)
-                + "/process-instance/" + instance.getId();
+                + "/process-instance/" + instance.id();
         Map<String, Object> result = new LinkedHashMap<>();
         result.put("links", List.of(Map.of("method", "GET", "href", self, "rel", "self")));
-        result.put("id", instance.getId());
-        result.put("definitionId", instance.getProcessDefinitionId());
-        result.put("definitionKey", instance.getProcessDefinitionKey());
+        result.put("id", instance.id());
+        result.put("definitionId", instance.definitionId());
+        result.put("definitionKey", instance.definitionKey());
         result.put("businessKey", number);
         result.put("caseInstanceId", null);
-        result.put("ended", instance.getEndTime() != null);
+        result.put("ended", instance.ended());
         result.put("suspended", false);
         result.put("tenantId", null);
         response.setContentType("application/json");

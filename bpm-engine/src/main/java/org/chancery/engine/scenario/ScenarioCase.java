@@ -16,6 +16,7 @@ import org.chancery.engine.CaseService.Step;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.conformance.BpmnConformanceChecker;
 import org.chancery.engine.conformance.LedgerConformance;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.ledger.Ledger;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
@@ -48,19 +49,11 @@ public final class ScenarioCase {
 
     /** Returns a variable of the root process as text. */
     public Optional<String> fact(String name) {
-        return environment
-                .engine()
-                .getHistoryService()
-                .createHistoricVariableInstanceQuery()
-                .processInstanceId(rootId())
-                .variableName(name)
-                .list()
-                .stream()
-                .filter(variable -> variable.getValue() != null)
-                .map(variable -> variable.getValue() instanceof Date date
+        return new CaseHistoryService(environment.engine())
+                .findVariable(rootId(), name)
+                .map(value -> value instanceof Date date
                         ? environment.timeFormat().format(date.toInstant())
-                        : variable.getValue().toString())
-                .findFirst();
+                        : value.toString());
     }
 
     /** Returns the latest notification to the applicant. */

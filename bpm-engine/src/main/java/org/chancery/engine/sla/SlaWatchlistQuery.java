@@ -3,7 +3,6 @@ package org.chancery.engine.sla;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.chancery.engine.Actor;
 import org.chancery.engine.SlaService;
@@ -11,6 +10,7 @@ import org.chancery.engine.SlaService.Page;
 import org.chancery.engine.SlaService.Watchlist;
 import org.chancery.engine.SlaService.WatchlistEntry;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.WorkScope;
@@ -54,15 +54,11 @@ record SlaWatchlistQuery(Connection connection, SlaStatusReader statusReader) {
 
     private List<Match> find(String since, String direction, String condition, WorkScope scope, Instant... times) {
         List<Object> values = new ArrayList<>(List.of(times));
-        String covered = scope.covers("c", values);
-        values.addAll(scope.groups());
+        String covered = CaseHistoryService.handledWithin(scope, values);
         values.add(SlaService.MAX_RESULTS);
         return Jdbc.query(
                 connection,
                 "select c.NUMBER_, c." + since + " from CH_CASE c where " + condition + " and " + covered
-                        + " and exists (select 1 from ACT_HI_IDENTITYLINK l where l.ROOT_PROC_INST_ID_ = c.ROOT_ID_"
-                        + " and l.TYPE_ = 'candidate' and l.GROUP_ID_ in ("
-                        + String.join(", ", Collections.nCopies(scope.groups().size(), "?")) + "))"
                         + " order by c." + since + direction + ", c.STARTED_AT_, c.NUMBER_ fetch first ? rows only",
                 row -> new Match(row.getString(1), Instant.ofEpochMilli(row.getLong(2))),
                 values.toArray());

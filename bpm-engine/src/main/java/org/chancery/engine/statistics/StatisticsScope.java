@@ -8,6 +8,7 @@ import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.WorkScope;
 import org.chancery.engine.task.ActorAuthority;
 
@@ -40,18 +41,10 @@ public record StatisticsScope(Optional<WorkScope> workScope) {
      * @param values receives its parameters
      */
     public String caseCondition(List<Object> values) {
-        if (workScope.isEmpty()) {
-            return "";
-        }
-        Set<String> groups = workScope.get().groups();
-        if (groups.isEmpty()) {
-            return " and 1 = 0";
-        }
-        String covered = workScope.get().covers("c", values);
-        values.addAll(groups);
-        return " and " + covered + " and exists (select 1 from ACT_HI_IDENTITYLINK l"
-                + " where l.ROOT_PROC_INST_ID_ = c.ROOT_ID_ and l.TYPE_ = 'candidate' and l.GROUP_ID_ in ("
-                + String.join(", ", Collections.nCopies(groups.size(), "?")) + "))";
+        return workScope
+                .map(own -> own.groups().isEmpty() ? "1 = 0" : CaseHistoryService.handledWithin(own, values))
+                .map(condition -> " and " + condition)
+                .orElse("");
     }
 
     /**

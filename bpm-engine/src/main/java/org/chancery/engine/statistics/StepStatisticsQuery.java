@@ -17,6 +17,7 @@ import org.chancery.engine.StatisticsService.CurrentLoad;
 import org.chancery.engine.StatisticsService.Period;
 import org.chancery.engine.StatisticsService.Step;
 import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.Jdbc;
 import org.operaton.bpm.engine.impl.pvm.runtime.ActivityInstanceState;
 
@@ -59,8 +60,7 @@ final class StepStatisticsQuery {
         if (values.isEmpty()) {
             return Map.of();
         }
-        String from = "ACT_HI_ACTINST r where PROC_DEF_ID_ = ? and END_TIME_ is null and START_TIME_ < case ACT_ID_"
-                + " when ? then cast(? as timestamp)".repeat(values.size() / 2) + " end";
+        String from = CaseHistoryService.activitiesOpenSince(values.size() / 2);
         return countByElement(connection, "r.ACT_ID_", from, values.toArray());
     }
 
@@ -112,9 +112,8 @@ final class StepStatisticsQuery {
         String groups = "ACT_INST_STATE_, DURATION_ > " + target + ", " + DurationBuckets.bucketOf(millis);
         List<Object> values = new ArrayList<>(
                 List.of(definition, step.id(), TIMESTAMP.format(period.from()), TIMESTAMP.format(period.until())));
-        String sql = "select " + groups + ", count(*), max(" + millis + ") from ACT_HI_ACTINST r"
-                + " where PROC_DEF_ID_ = ? and ACT_ID_ = ?"
-                + " and END_TIME_ >= cast(? as timestamp) and END_TIME_ < cast(? as timestamp)"
+        String sql = "select " + groups + ", count(*), max(" + millis + ") from "
+                + CaseHistoryService.activitiesEndedBetween()
                 + scope.activityCondition(ROOT, values) + " group by " + groups;
         return Jdbc.query(connection, sql, StepStatisticsQuery::mapRow, values.toArray());
     }

@@ -25,6 +25,8 @@ import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseHistoryService;
+import org.chancery.engine.persistence.CaseHistoryService.EndedTask;
 import org.chancery.engine.persistence.CaseKeyProvider;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.CaseSubjectIds;
@@ -34,7 +36,6 @@ import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.persistence.WorkScope;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ProcessEngine;
-import org.operaton.bpm.engine.history.HistoricTaskInstance;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /**
@@ -285,8 +286,8 @@ public final class DefaultUserTaskService implements UserTaskService {
     }
 
     private Optional<AlreadyDone> findCompletion(Connection connection, String taskId, Actor actor) {
-        return Optional.ofNullable(findHistoricTask(taskId))
-                .filter(task -> task.getEndTime() != null)
+        return new CaseHistoryService(engine)
+                .findEndedTask(taskId)
                 .filter(task -> UserTaskQuery.canClaim(actor, assignmentOf(task), caseOf(connection, task)))
                 .map(DefaultUserTaskService::alreadyCompleted);
     }
@@ -298,37 +299,24 @@ public final class DefaultUserTaskService implements UserTaskService {
         if (task instanceof TaskEntity found) {
             return found;
         }
-        HistoricTaskInstance past = findHistoricTask(taskId);
-        if (past != null && past.getEndTime() != null) {
-            Optional<CaseEntity> file = caseOf(connection, past);
-            if (!UserTaskQuery.canClaim(actor, assignmentOf(past), file)) {
-                throw UserTaskPermissions.rejection(ActorAuthority.of(actor), assignmentOf(past), file);
-            }
-            throw alreadyCompleted(past);
+        EndedTask past =
+                new CaseHistoryService(engine).findEndedTask(taskId).orElseThrow(() -> new NotFound("task", taskId));
+        Optional<CaseEntity> file = caseOf(connection, past);
+        if (!UserTaskQuery.canClaim(actor, assignmentOf(past), file)) {
+            throw UserTaskPermissions.rejection(ActorAuthority.of(actor), assignmentOf(past), file);
         }
-        throw new NotFound("task", taskId);
+        throw alreadyCompleted(past);
     }
 
     /** Derives an ended task's assignment from its model, because its candidates were deleted. */
-    private TaskAssignment assignmentOf(HistoricTaskInstance task) {
-        Set<String> groups = models.files()
-                .process(task.getProcessDefinitionId())
-                .taskGroups()
-                .getOrDefault(task.getTaskDefinitionKey(), Set.of());
-        return new TaskAssignment(groups, Set.of(), Optional.ofNullable(task.getAssignee()));
+    private TaskAssignment assignmentOf(EndedTask task) {
+        Set<String> groups =
+                models.files().process(task.definitionId()).taskGroups().getOrDefault(task.element(), Set.of());
+        return new TaskAssignment(groups, Set.of(), task.assignee());
     }
 
-    private HistoricTaskInstance findHistoricTask(String taskId) {
-        return engine.getHistoryService()
-                .createHistoricTaskInstanceQuery()
-                .taskId(taskId)
-                .singleResult();
-    }
-
-    private static AlreadyDone alreadyCompleted(HistoricTaskInstance task) {
-        String by = Optional.ofNullable(task.getAssignee()).orElse("");
-        return new AlreadyDone(
-                "task.done", Map.of("by", by, "at", task.getEndTime().toInstant()));
+    private static AlreadyDone alreadyCompleted(EndedTask task) {
+        return new AlreadyDone("task.done", Map.of("by", task.assignee().orElse(""), "at", task.endedAt()));
     }
 
     private FormSchema form(TaskEntity task) {
@@ -340,8 +328,8 @@ public final class DefaultUserTaskService implements UserTaskService {
                 .orElseThrow(() -> new NotFound("form", task.getTaskDefinitionKey()));
     }
 
-    private static Optional<CaseEntity> caseOf(Connection connection, HistoricTaskInstance task) {
-        return new CaseRepository(connection).findByRoot(task.getRootProcessInstanceId());
+    private static Optional<CaseEntity> caseOf(Connection connection, EndedTask task) {
+        return new CaseRepository(connection).findByRoot(task.rootId());
     }
 
     private static Optional<CaseEntity> caseOf(Connection connection, TaskEntity task) {

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.deploy.cache.DeploymentCache;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
@@ -20,10 +20,8 @@ final class SeparatedSteps {
     SeparatedSteps(ExecutionEntity execution) {
         add(TaskConstraints.of(execution));
         if (spansProcesses(execution)) {
-            Jdbc.query(
+            CaseHistoryService.findDefinitions(
                             TaskAuthorizationSession.connection(),
-                            "select distinct PROC_DEF_ID_ from ACT_HI_PROCINST where ROOT_PROC_INST_ID_ = ?",
-                            row -> row.getString(1),
                             execution.getRootProcessInstanceId())
                     .forEach(id -> add(TaskConstraints.of(models().findDeployedProcessDefinitionById(id))));
         }

@@ -1,5 +1,6 @@
 package org.chancery.engine.task;
 
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.Jdbc;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
@@ -111,22 +113,17 @@ final class SeparationOfDutiesCheck {
 
     private List<Involvement> involvements() {
         if (involvements == null) {
-            involvements = new ArrayList<>(query(
-                    "select PROCESS_, ELEMENT_, PERSON_ID_ from CH_HAND where CASE_ = ?", CaseLock.caseKey(execution)));
+            Connection connection = TaskAuthorizationSession.connection();
+            involvements = new ArrayList<>(Jdbc.query(
+                    connection,
+                    "select PROCESS_, ELEMENT_, PERSON_ID_ from CH_HAND where CASE_ = ?",
+                    row -> new Involvement(new ProcessStepRef(row.getString(1), row.getString(2)), row.getString(3)),
+                    CaseLock.caseKey(execution)));
             // Tasks completed before the model separated them appear only in the engine's history.
-            involvements.addAll(query(
-                    "select PROC_DEF_KEY_, TASK_DEF_KEY_, ASSIGNEE_ from ACT_HI_TASKINST where ROOT_PROC_INST_ID_ = ?"
-                            + " and DELETE_REASON_ = 'completed' and ASSIGNEE_ is not null",
-                    execution.getRootProcessInstanceId()));
+            for (var task : CaseHistoryService.findPerformers(connection, execution.getRootProcessInstanceId())) {
+                involvements.add(new Involvement(new ProcessStepRef(task.process(), task.element()), task.person()));
+            }
         }
         return involvements;
-    }
-
-    private static List<Involvement> query(String sql, String value) {
-        return Jdbc.query(
-                TaskAuthorizationSession.connection(),
-                sql,
-                row -> new Involvement(new ProcessStepRef(row.getString(1), row.getString(2)), row.getString(3)),
-                value);
     }
 }

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Set;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 
@@ -29,7 +30,7 @@ record RecusalPolicy(Connection connection) {
         List<Link> links = Jdbc.query(
                 connection,
                 "select l.USER_ID_, l.GROUP_ID_ from CH_RATING r join CH_CASE c on c.NUMBER_ = r.CASE_NUMBER_"
-                        + " join ACT_HI_IDENTITYLINK l on l.ROOT_PROC_INST_ID_ = c.ROOT_ID_ where r.FOLLOW_UP_ = ?",
+                        + CaseHistoryService.joinParticipants() + " where r.FOLLOW_UP_ = ?",
                 row -> new Link(row.getString(1), row.getString(2)),
                 caseEntity.number());
         CaseRepository cases = new CaseRepository(connection);
