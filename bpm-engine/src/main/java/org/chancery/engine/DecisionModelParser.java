@@ -1,14 +1,11 @@
 package org.chancery.engine;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
-import org.xml.sax.SAXException;
 
 /** Parses each {@link DecisionModel} in a file of any DMN version. */
 final class DecisionModelParser {
@@ -17,11 +14,7 @@ final class DecisionModelParser {
 
     /** @return an empty list if the file is unreadable; model validation reports that error */
     static List<DecisionModel> parse(String dmn) {
-        try {
-            return parse(ModelXmlParser.parse(dmn.getBytes(StandardCharsets.UTF_8)));
-        } catch (SAXException | IOException unreadable) {
-            return List.of();
-        }
+        return ModelXmlParser.tryParse(dmn).map(DecisionModelParser::parse).orElse(List.of());
     }
 
     static List<DecisionModel> parse(Element root) {

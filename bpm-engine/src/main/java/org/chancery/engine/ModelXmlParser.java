@@ -2,14 +2,16 @@ package org.chancery.engine;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
-import org.xml.sax.ErrorHandler;
 import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
+import org.xml.sax.helpers.DefaultHandler;
 
 /**
  * Parses model XML without following external references. DOCTYPE declarations are rejected, which prevents external
@@ -31,6 +33,15 @@ public final class ModelXmlParser {
         return builder().parse(new ByteArrayInputStream(content)).getDocumentElement();
     }
 
+    /** Returns the document element; empty if the file is unreadable, which model validation reports. */
+    public static Optional<Element> tryParse(String text) {
+        try {
+            return Optional.of(parse(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (SAXException | IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
     private static DocumentBuilder builder() {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
@@ -43,28 +54,16 @@ public final class ModelXmlParser {
             factory.setAttribute(XMLConstants.ACCESS_EXTERNAL_DTD, "");
             factory.setAttribute(XMLConstants.ACCESS_EXTERNAL_SCHEMA, "");
             DocumentBuilder builder = factory.newDocumentBuilder();
-            builder.setErrorHandler(ThrowingErrorHandler.INSTANCE);
+            // The parser's own handler prints to stderr; errors are reported as findings instead.
+            builder.setErrorHandler(new DefaultHandler() {
+                @Override
+                public void error(SAXParseException e) throws SAXException {
+                    throw e;
+                }
+            });
             return builder;
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException("this JDK's XML parser cannot be configured securely", e);
-        }
-    }
-
-    /** Replaces the default handler, which prints to stderr; errors are reported as findings instead. */
-    private enum ThrowingErrorHandler implements ErrorHandler {
-        INSTANCE;
-
-        @Override
-        public void warning(SAXParseException e) {}
-
-        @Override
-        public void error(SAXParseException e) throws SAXException {
-            throw e;
-        }
-
-        @Override
-        public void fatalError(SAXParseException e) throws SAXException {
-            throw e;
         }
     }
 }

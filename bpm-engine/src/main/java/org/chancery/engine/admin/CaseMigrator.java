@@ -13,9 +13,8 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ProcessAdminService.Mapping;
 import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.model.ProcessOutline.Kind;
-import org.chancery.engine.model.ProcessOutline.Step;
-import org.chancery.engine.model.ProcessStructure;
+import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.model.ModelStep.Kind;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.Jdbc;
@@ -67,7 +66,7 @@ final class CaseMigrator {
                 .getInstructions()
                 .forEach(one -> unchanged.put(one.getSourceActivityId(), one.getTargetActivityId()));
         this.rules = new MigrationMappingRules(
-                ProcessStructure.of(files, from), ProcessStructure.of(files, to), unchanged, request.renamed());
+                files.process(from), files.process(to), unchanged, request.renamed());
         this.mapped = rules.mapped();
     }
 
@@ -138,19 +137,19 @@ final class CaseMigrator {
 
     /** Performers are tracked by step id, so renaming a completed step would defeat the four-eyes check. */
     private void requireTraceablePerformers(String process, List<String> tokens) {
-        Map<String, Step> before = files.outline(from).steps();
-        Set<String> ahead = CaseModifier.graph(files, to)
+        Map<String, ModelStep> before = files.process(from).steps();
+        Set<String> ahead = new StepGraph(files.process(to))
                 .reachableForward(tokens.stream().map(mapped::get).toList());
-        Collection<Step> after = files.outline(to).steps().values();
+        Collection<ModelStep> after = files.process(to).steps().values();
         boolean calls =
                 after.stream().anyMatch(step -> step.kind() == Kind.CALL); // a called process may reference any task
         boolean newBehind = after.stream()
                 .filter(step ->
-                        files.outline(to).separatedSteps().contains(step.id()) || calls && step.kind() == Kind.TASK)
+                        files.process(to).separatedSteps().contains(step.id()) || calls && step.kind() == Kind.TASK)
                 .anyMatch(step -> !before.containsKey(step.id()) && !ahead.contains(step.id()));
         cases.completed(process).stream()
                 .filter(id -> before.containsKey(id) && before.get(id).kind() == Kind.TASK)
-                .filter(id -> newBehind && !files.outline(to).steps().containsKey(id))
+                .filter(id -> newBehind && !files.process(to).steps().containsKey(id))
                 .findFirst()
                 .ifPresent(id -> {
                     throw new NotPermitted("operation.forgets-hand", Map.of("element", id));

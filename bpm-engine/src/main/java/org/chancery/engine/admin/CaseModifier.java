@@ -8,7 +8,7 @@ import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ProcessAdminService.Modification;
 import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.model.ProcessOutline;
+import org.chancery.engine.model.ModelStep;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.operaton.bpm.engine.RuntimeService;
@@ -20,14 +20,9 @@ import org.operaton.bpm.engine.runtime.ProcessInstanceModificationBuilder;
  */
 record CaseModifier(RunningCaseOperations cases, DeploymentResourceCache files) {
 
-    static StepGraph graph(DeploymentResourceCache files, String definitionId) {
-        return new StepGraph(
-                files.outline(definitionId).steps(), files.process(definitionId).flows());
-    }
-
     ModificationRules rules(CaseEntity file) {
         return new ModificationRules(
-                graph(files, file.definitionId()),
+                new StepGraph(files.process(file.definitionId())),
                 cases.tokens(file.rootId()),
                 cases.visited(file.rootId()),
                 cases.completed(file.rootId()));
@@ -67,8 +62,8 @@ record CaseModifier(RunningCaseOperations cases, DeploymentResourceCache files) 
                 .distinct()
                 .filter(token -> move.cancel().contains(RunningCaseOperations.modelElementId(token)))
                 .forEach(change::cancelAllForActivity);
-        Map<String, ProcessOutline.Step> steps =
-                files.outline(file.definitionId()).steps();
+        Map<String, ModelStep> steps =
+                files.process(file.definitionId()).steps();
         starts.forEach(id -> change.startBeforeActivity(
                 steps.get(id).multiInstance() ? id + RunningCaseOperations.MULTI_INSTANCE_SUFFIX : id));
         operation.record(

@@ -99,7 +99,7 @@ record CaseVariableEditor(RunningCaseOperations cases, DeploymentResourceCache f
         if (kind.isEmpty() || reviewed.contains(name) || isEditableByStaff(file, name)) {
             return Optional.of(Lock.DECIDED);
         }
-        if (files.outline(file.definitionId()).controlTerms().contains(name)) {
+        if (files.controlTerms(file.definitionId()).contains(name)) {
             return Optional.of(Lock.STEERS);
         }
         return kind.filter(Set.of(FormField.Kind.LIST, FormField.Kind.CHOICES)::contains)

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ProcessAdminService.Mapping;
-import org.chancery.engine.model.ProcessOutline.Step;
-import org.chancery.engine.model.ProcessStructure;
+import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.model.ProcessMetadata;
 
 /**
  * Determines which elements may be mapped to which in a migration. An element that keeps its id maps to itself. Only
@@ -16,8 +16,8 @@ import org.chancery.engine.model.ProcessStructure;
  */
 final class MigrationMappingRules {
 
-    private final ProcessStructure from;
-    private final ProcessStructure to;
+    private final ProcessMetadata from;
+    private final ProcessMetadata to;
     private final Map<String, String> unchanged;
     private final Map<String, String> mapped = new TreeMap<>();
 
@@ -26,7 +26,7 @@ final class MigrationMappingRules {
      * @throws NotPermitted if a manual mapping is not allowed
      */
     MigrationMappingRules(
-            ProcessStructure from, ProcessStructure to, Map<String, String> unchanged, Map<String, String> renamed) {
+            ProcessMetadata from, ProcessMetadata to, Map<String, String> unchanged, Map<String, String> renamed) {
         this.from = from;
         this.to = to;
         this.unchanged = unchanged;
@@ -39,7 +39,7 @@ final class MigrationMappingRules {
             throw new NotPermitted("operation.unfit-mapping", Map.of("element", element));
         }
         mapped.put(element, target);
-        if (from.outline().steps().get(element).multiInstance()) {
+        if (from.steps().get(element).multiInstance()) {
             mapped.put(
                     element + RunningCaseOperations.MULTI_INSTANCE_SUFFIX,
                     target + RunningCaseOperations.MULTI_INSTANCE_SUFFIX);
@@ -57,9 +57,9 @@ final class MigrationMappingRules {
     }
 
     private List<String> candidates(String element) {
-        Map<String, Step> before = from.outline().steps();
-        Map<String, Step> after = to.outline().steps();
-        Step old = before.get(element);
+        Map<String, ModelStep> before = from.steps();
+        Map<String, ModelStep> after = to.steps();
+        ModelStep old = before.get(element);
         if (old == null || unchanged.containsKey(element)) {
             return List.of();
         }
@@ -68,7 +68,7 @@ final class MigrationMappingRules {
                 .filter(step -> step.tag().equals(old.tag())
                         && step.kind() == old.kind()
                         && step.multiInstance() == old.multiInstance())
-                .map(Step::id)
+                .map(ModelStep::id)
                 .toList();
     }
 
@@ -84,18 +84,14 @@ final class MigrationMappingRules {
         if (target.equals(element)) {
             return Optional.empty(); // the analyst may reorder steps
         }
-        Set<String> reachable = graph(to).reachableForward(List.of(target));
-        boolean skipsMandatoryStep = graph(from).pendingMandatorySteps(List.of(element)).stream()
+        Set<String> reachable = new StepGraph(to).reachableForward(List.of(target));
+        boolean skipsMandatoryStep = new StepGraph(from).pendingMandatorySteps(List.of(element)).stream()
                 .map(id -> mapped.getOrDefault(id, id))
-                .anyMatch(id -> to.outline().steps().containsKey(id) && !reachable.contains(id));
+                .anyMatch(id -> to.steps().containsKey(id) && !reachable.contains(id));
         return skipsMandatoryStep ? Optional.of("operation.mapping-passes") : Optional.empty();
     }
 
-    private static StepGraph graph(ProcessStructure structure) {
-        return new StepGraph(structure.outline().steps(), structure.process().flows());
-    }
-
-    private static Set<String> groups(ProcessStructure structure, String element) {
-        return structure.process().taskGroups().getOrDefault(element, Set.of());
+    private static Set<String> groups(ProcessMetadata structure, String element) {
+        return structure.taskGroups().getOrDefault(element, Set.of());
     }
 }

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.model.ProcessOutline.Kind;
-import org.chancery.engine.model.ProcessOutline.Step;
+import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.model.ModelStep.Kind;
 
 /**
  * Validates manual modifications of a case. An operator may repeat steps and skip broken automated tasks, but may not
@@ -30,7 +30,7 @@ record ModificationRules(StepGraph graph, List<String> tokens, Set<String> visit
     /** Returns the elements before which a token may be started, in file order. */
     List<String> targets() {
         return graph.steps().stream()
-                .map(Step::id)
+                .map(ModelStep::id)
                 .filter(id -> canStartAt(id, tokens))
                 .filter(id -> repeatedSideEffects(List.of(id)).findAny().isEmpty())
                 .toList();

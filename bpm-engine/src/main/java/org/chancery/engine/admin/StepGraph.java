@@ -1,27 +1,29 @@
 package org.chancery.engine.admin;
 
-import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
+import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.model.ModelStep.Kind;
+import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.model.ProcessMetadata.Flow;
-import org.chancery.engine.model.ProcessOutline.Kind;
-import org.chancery.engine.model.ProcessOutline.Step;
+import org.chancery.engine.model.graph.GraphSearch;
 
 /** Computes where a token can go in a process. A path is <i>forward</i> if it uses no flow that closes a loop. */
 final class StepGraph {
 
-    private final Map<String, Step> steps;
+    private final Map<String, ModelStep> steps;
     private final List<Flow> flows;
     private final Set<List<String>> backEdges = new HashSet<>();
 
-    StepGraph(Map<String, Step> steps, List<Flow> flows) {
+    StepGraph(ProcessMetadata process) {
+        this(process.steps(), process.flows());
+    }
+
+    StepGraph(Map<String, ModelStep> steps, List<Flow> flows) {
         this.steps = steps;
         this.flows = flows;
         Set<String> seen = new HashSet<>();
@@ -44,7 +46,7 @@ final class StepGraph {
         }
     }
 
-    Collection<Step> steps() {
+    Collection<ModelStep> steps() {
         return steps.values();
     }
 
@@ -75,25 +77,25 @@ final class StepGraph {
 
     /** Returns the user tasks, call activities and timers ahead of these tokens, ignoring boundary events. */
     Set<String> pendingMandatorySteps(Collection<String> tokens) {
-        Set<String> pending = traverse(tokens, current -> withoutBackEdges(current, normalTargets(current)));
+        Set<String> pending = GraphSearch.reachable(tokens.stream(), current -> withoutBackEdges(current, normalTargets(current)));
         pending.removeIf(id -> !is(id, Kind.TASK, Kind.CALL, Kind.TIMER));
         return pending;
     }
 
     /** Returns these elements and all elements on forward paths from them. */
     Set<String> reachableForward(Collection<String> from) {
-        return traverse(from, current -> withoutBackEdges(current, allTargets(current)));
+        return GraphSearch.reachable(from.stream(), current -> withoutBackEdges(current, allTargets(current)));
     }
 
     /** Returns these elements and all elements reachable from them. */
     Set<String> reachable(Collection<String> from) {
-        return traverse(from, this::allTargets);
+        return GraphSearch.reachable(from.stream(), this::allTargets);
     }
 
     /** Returns the elements that the token can reach by skipping automated tasks, but no decisions. */
     Set<String> reachableBySkipping(String token) {
-        return traverse(
-                List.of(token),
+        return GraphSearch.reachable(
+                Stream.of(token),
                 current -> is(current, Kind.WORK, Kind.CHOICE)
                                 && successors(current).size() == 1
                         ? successors(current).stream()
@@ -109,7 +111,7 @@ final class StepGraph {
     }
 
     private Stream<String> normalTargets(String current) {
-        Step step = steps.get(current);
+        ModelStep step = steps.get(current);
         if (step == null) {
             return Stream.empty();
         }
@@ -117,7 +119,7 @@ final class StepGraph {
             return steps.values().stream()
                     .filter(inner ->
                             inner.kind() == Kind.START && inner.parent().equals(current))
-                    .map(Step::id);
+                    .map(ModelStep::id);
         }
         return step.kind() == Kind.LINK && successors(current).isEmpty()
                 ? referencing(Kind.LINK, step.reference())
@@ -126,7 +128,7 @@ final class StepGraph {
     }
 
     /** A step without outgoing flows ends its subprocess, and the token continues after it. */
-    private Stream<String> exitTargets(Step step) {
+    private Stream<String> exitTargets(ModelStep step) {
         List<String> next = successors(step.id());
         return next.isEmpty() && steps.containsKey(step.parent())
                 ? exitTargets(steps.get(step.parent()))
@@ -136,16 +138,6 @@ final class StepGraph {
     private Stream<String> referencing(Kind kind, String reference) {
         return steps.values().stream()
                 .filter(step -> step.kind() == kind && step.reference().equals(reference))
-                .map(Step::id);
-    }
-
-    /** Traverses breadth-first. */
-    private static Set<String> traverse(Collection<String> from, Function<String, Stream<String>> next) {
-        Set<String> reached = new LinkedHashSet<>(from);
-        Deque<String> open = new ArrayDeque<>(reached);
-        while (!open.isEmpty()) {
-            next.apply(open.remove()).filter(reached::add).forEach(open::add);
-        }
-        return reached;
+                .map(ModelStep::id);
     }
 }

@@ -18,9 +18,9 @@ import org.chancery.engine.ProcessAdminService.Item;
 import org.chancery.engine.ProcessAdminService.Mapping;
 import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Request;
-import org.chancery.engine.model.ProcessOutline.Kind;
-import org.chancery.engine.model.ProcessOutline.Step;
-import org.chancery.engine.model.ProcessStructure;
+import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.model.ModelStep.Kind;
+import org.chancery.engine.model.ProcessMetadata;
 
 /**
  * A migration that two people approved as part of a release (ADR 0046). It runs as a normal batch on behalf of the
@@ -39,10 +39,10 @@ public record TransitionalRule(String releaseId, String proposer, Actor approver
      * @param caseCounts the number of cases at each element
      */
     public static List<Mapping> mappings(
-            ProcessStructure from, ProcessStructure to, Map<String, String> renamed, Map<String, Long> caseCounts) {
-        Map<String, Step> before = from.outline().steps();
+            ProcessMetadata from, ProcessMetadata to, Map<String, String> renamed, Map<String, Long> caseCounts) {
+        Map<String, ModelStep> before = from.steps();
         Map<String, String> unchanged = before.keySet().stream()
-                .filter(id -> isEquivalent(id, before, to.outline().steps()))
+                .filter(id -> isEquivalent(id, before, to.steps()))
                 .collect(Collectors.toMap(id -> id, id -> id));
         MigrationMappingRules rules = new MigrationMappingRules(from, to, unchanged, renamed);
         return before.values().stream()
@@ -55,9 +55,9 @@ public record TransitionalRule(String releaseId, String proposer, Actor approver
     }
 
     /** Mirrors the engine's rule: the same element type in an equivalent parent scope. */
-    private static boolean isEquivalent(String id, Map<String, Step> before, Map<String, Step> after) {
-        Step old = before.get(id);
-        Step now = after.get(id);
+    private static boolean isEquivalent(String id, Map<String, ModelStep> before, Map<String, ModelStep> after) {
+        ModelStep old = before.get(id);
+        ModelStep now = after.get(id);
         return now != null
                 && List.of(old.tag(), old.parent(), old.reference(), old.multiInstance())
                         .equals(List.of(now.tag(), now.parent(), now.reference(), now.multiInstance()))

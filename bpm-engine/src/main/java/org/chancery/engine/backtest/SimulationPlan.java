@@ -22,6 +22,7 @@ import org.chancery.engine.conformance.ProcessNode;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.model.TemplateHandler;
 import org.operaton.bpm.model.xml.ModelException;
 import org.operaton.bpm.model.xml.instance.DomElement;
@@ -75,7 +76,9 @@ final class SimulationPlan {
 
     private void parseProcess(String service, String name, String text) {
         // run the deployment parser first, because it limits the nesting depth
-        List<ModelStep> found = read(name, () -> ModelStep.of(text, service));
+        List<ModelStep> found = read(name, () -> ProcessMetadata.parse(utf8(text), service)).stream()
+                .flatMap(ProcessMetadata::activitiesAndEvents)
+                .toList();
         if (found.isEmpty()) {
             return;
         }

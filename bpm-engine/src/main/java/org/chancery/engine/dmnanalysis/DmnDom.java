@@ -1,10 +1,9 @@
 package org.chancery.engine.dmnanalysis;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
-import org.w3c.dom.Node;
 
 /** DOM traversal for any DMN version. Children are matched in their parent's namespace. */
 final class DmnDom {
@@ -12,16 +11,11 @@ final class DmnDom {
     private DmnDom() {}
 
     static List<Element> children(Element parent, String name) {
-        List<Element> found = new ArrayList<>();
-        for (Node node = parent.getFirstChild(); node != null; node = node.getNextSibling()) {
-            if (node instanceof Element child
-                    && name.equals(child.getLocalName())
-                    && child.getNamespaceURI() != null
-                    && child.getNamespaceURI().equals(parent.getNamespaceURI())) {
-                found.add(child);
-            }
-        }
-        return found;
+        String namespace = parent.getNamespaceURI();
+        return BpmnDom.children(parent)
+                .filter(child -> name.equals(child.getLocalName()))
+                .filter(child -> namespace != null && namespace.equals(child.getNamespaceURI()))
+                .toList();
     }
 
     static Optional<Element> child(Element parent, String name) {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
@@ -70,8 +70,7 @@ final class ClassNameRule implements ModelRule {
     }
 
     private static Set<String> declaredErrors(ModelFile file) {
-        return BpmnDom.children(file.root())
-                .filter(element -> BpmnDom.is(element, "error"))
+        return BpmnDom.children(file.root(), "error")
                 .map(element -> element.getAttribute("id"))
                 .collect(Collectors.toSet());
     }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.gate.PublicFacts;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /**
@@ -115,13 +115,7 @@ final class CrossProcessSeparationCheck {
     }
 
     private static Stream<ProcessVersion> read(String name, byte[] content, boolean incoming) {
-        try {
-            ModelFile file = ModelFile.read(name, content);
-            return BpmnDom.children(file.root())
-                    .filter(at -> BpmnDom.is(at, "process"))
-                    .map(at -> new ProcessVersion(file, at, incoming));
-        } catch (ModelFile.UnreadableModelException reportedElsewhere) {
-            return Stream.empty();
-        }
+        return ModelFile.tryRead(name, content)
+                .flatMap(file -> file.graph().processes().map(at -> new ProcessVersion(file, at, incoming)));
     }
 }

@@ -13,8 +13,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
-import org.chancery.engine.model.dom.BpmnDom;
-import org.chancery.engine.model.lint.BpmnLinter;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.Jdbc;
 import org.operaton.bpm.engine.ProcessEngine;
@@ -77,8 +76,8 @@ public record DeploymentHistory(ProcessEngine engine, DeploymentResourceCache fi
     }
 
     static Stream<String> processKeys(ModelFile file) {
-        return BpmnDom.children(file.root())
-                .filter(at -> BpmnDom.is(at, "process") && BpmnLinter.isExecutable(at))
+        return file.graph()
+                .executableProcesses()
                 .map(at -> at.getAttribute("id").strip());
     }
 
@@ -89,13 +88,8 @@ public record DeploymentHistory(ProcessEngine engine, DeploymentResourceCache fi
     }
 
     static Stream<ModelFile> parseReadable(ModelFiles files, String suffix) {
-        return files.filterBySuffix(suffix).entrySet().stream().flatMap(file -> {
-            try {
-                return Stream.of(ModelFile.read(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8)));
-            } catch (ModelFile.UnreadableModelException unreadable) { // reported by the checks and at deployment
-                return Stream.empty();
-            }
-        });
+        return files.filterBySuffix(suffix).entrySet().stream()
+                .flatMap(file -> ModelFile.tryRead(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8)));
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,7 +42,7 @@ public final class DeploymentResourceCache {
     private final Map<String, Map<String, byte[]>> deployments = new ConcurrentHashMap<>();
     private final Map<String, Map<String, byte[]>> definitions = new ConcurrentHashMap<>();
     private final Map<String, ProcessMetadata> processes = new ConcurrentHashMap<>();
-    private final Map<String, ProcessOutline> outlines = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> controlTerms = new ConcurrentHashMap<>();
     private final Map<String, FormSchema> forms = new ConcurrentHashMap<>();
     private final Map<String, Map<String, String>> messages = new ConcurrentHashMap<>();
 
@@ -51,51 +52,42 @@ public final class DeploymentResourceCache {
 
     /** Clears the cache, in case it was filled from corrupt rows. */
     public void clear() {
-        List.of(deployments, definitions, processes, outlines, forms, messages).forEach(Map::clear);
+        List.of(deployments, definitions, processes, controlTerms, forms, messages).forEach(Map::clear);
     }
 
     /** Returns the parsed process of a definition. */
     public ProcessMetadata process(String definitionId) {
-        ProcessMetadata cached = processes.get(definitionId);
-        if (cached != null) {
-            return cached;
-        }
-        ProcessDefinition definition = repository.getProcessDefinition(definitionId);
-        byte[] content = files(definition.getDeploymentId()).get(definition.getResourceName());
-        try {
-            ProcessMetadata process =
-                    ProcessMetadata.of(ModelFile.read(definition.getResourceName(), content), definition.getKey());
-            processes.put(definitionId, process);
-            return process;
-        } catch (ModelFile.UnreadableModelException e) {
-            throw new EngineException.Failed("deployed model cannot be read: " + definition.getResourceName(), e);
-        }
+        return getOrLoad(processes, definitionId, id -> {
+            ProcessDefinition definition = repository.getProcessDefinition(id);
+            return ProcessMetadata.of(parseModel(definition, definition.getResourceName()), definition.getKey());
+        });
     }
 
-    /** Returns the steps of a definition and the variables that control them. */
-    public ProcessOutline outline(String definitionId) {
-        ProcessOutline cached = outlines.get(definitionId);
-        if (cached != null) {
-            return cached;
-        }
-        ProcessDefinition definition = repository.getProcessDefinition(definitionId);
-        Map<String, byte[]> deployed = files(definition.getDeploymentId());
-        List<ModelFile> decisions = deployed.keySet().stream()
-                .filter(name -> name.endsWith(".dmn"))
-                .map(name -> parseModel(name, deployed))
-                .toList();
-        ProcessOutline outline =
-                ProcessOutline.of(parseModel(definition.getResourceName(), deployed), definition.getKey(), decisions);
-        outlines.put(definitionId, outline);
-        return outline;
+    /** Returns a superset of the variables that control the steps of a definition. */
+    public Set<String> controlTerms(String definitionId) {
+        return getOrLoad(controlTerms, definitionId, id -> {
+            ProcessDefinition definition = repository.getProcessDefinition(id);
+            Stream<ModelFile> decisions = files(definition.getDeploymentId()).keySet().stream()
+                    .filter(name -> name.endsWith(".dmn"))
+                    .map(name -> parseModel(definition, name));
+            ModelFile file = parseModel(definition, definition.getResourceName());
+            return ControlTermScanner.scan(
+                    file.graph().process(definition.getKey()).orElseThrow(), decisions);
+        });
     }
 
-    private static ModelFile parseModel(String name, Map<String, byte[]> deployed) {
-        try {
-            return ModelFile.read(name, deployed.get(name));
-        } catch (ModelFile.UnreadableModelException e) {
-            throw new EngineException.Failed("deployed model cannot be read: " + name, e);
+    private ModelFile parseModel(ProcessDefinition definition, String name) {
+        return ModelFile.readDeployed(name, files(definition.getDeploymentId()).get(name));
+    }
+
+    /** Unlike {@code computeIfAbsent}, holds no lock while the database is read. */
+    private static <T> T getOrLoad(Map<String, T> cache, String key, Function<String, T> loader) {
+        T value = cache.get(key);
+        if (value == null) {
+            value = loader.apply(key);
+            cache.put(key, value);
         }
+        return value;
     }
 
     /** Returns a parsed form from the definition's deployment. */
@@ -205,18 +197,13 @@ public final class DeploymentResourceCache {
     /** Finds the file of a deployed process or decision by its hash. */
     Optional<byte[]> findDefinitionByHash(String sha256) {
         return repository.createDeploymentQuery().list().stream()
-                .flatMap(deployment -> definitions(deployment.getId()).entrySet().stream())
-                .filter(file -> file.getKey().equals(sha256))
-                .map(Map.Entry::getValue)
+                .map(deployment -> getOrLoad(definitions, deployment.getId(), this::loadDefinitions))
+                .flatMap(byHash -> Stream.ofNullable(byHash.get(sha256)))
                 .findFirst();
     }
 
     /** Returns the definition files of a deployment by hash. */
-    private Map<String, byte[]> definitions(String deploymentId) {
-        Map<String, byte[]> cached = definitions.get(deploymentId);
-        if (cached != null) {
-            return cached;
-        }
+    private Map<String, byte[]> loadDefinitions(String deploymentId) {
         Stream<String> processes = repository.createProcessDefinitionQuery().deploymentId(deploymentId).list().stream()
                 .map(ProcessDefinition::getResourceName);
         Stream<String> decisions = repository.createDecisionDefinitionQuery().deploymentId(deploymentId).list().stream()
@@ -225,21 +212,16 @@ public final class DeploymentResourceCache {
         Stream.concat(processes, decisions)
                 .map(files(deploymentId)::get)
                 .forEach(file -> byHash.put(RecordDigests.hash(file), file));
-        definitions.put(deploymentId, Map.copyOf(byHash));
         return byHash;
     }
 
     Map<String, byte[]> files(String deploymentId) {
-        Map<String, byte[]> cached = deployments.get(deploymentId);
-        if (cached != null) {
-            return cached;
-        }
-        Map<String, byte[]> files = new HashMap<>();
-        for (Resource resource : repository.getDeploymentResources(deploymentId)) {
-            files.put(resource.getName(), readResource(deploymentId, resource));
-        }
-        deployments.put(deploymentId, Map.copyOf(files));
-        return files;
+        return getOrLoad(
+                deployments,
+                deploymentId,
+                id -> repository.getDeploymentResources(id).stream()
+                        .collect(Collectors.toUnmodifiableMap(
+                                Resource::getName, file -> readResource(id, file), (first, last) -> last)));
     }
 
     private byte[] readResource(String deploymentId, Resource resource) {

@@ -43,7 +43,7 @@ final class DeploymentValidator {
         this.resources = new TreeMap<>(resources);
         this.files = checker.read(resources, DeploymentValidator::isDeployed, readErrors);
         this.linters = files.processes().stream()
-                .map(file -> new BpmnLinter(file.name(), file.root()))
+                .map(file -> new BpmnLinter(file.name(), file.graph()))
                 .toList();
     }
 

@@ -5,7 +5,7 @@ import static org.chancery.engine.model.ModelRule.finding;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 
 /** Requires the document access property to be a boolean on a user task, so that a typo cannot decide access. */
 final class DocumentAccessRule implements ModelRule {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineModule;
 import org.chancery.engine.EngineModules;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /**
@@ -30,7 +30,7 @@ final class ExOfficioRule implements ModelRule {
                         && EngineModules.collect(EngineModule::followUpProcesses)
                                 .contains(element.getAttribute("id"))
                 || BpmnDom.is(element, "startEvent")
-                        && FormReference.of(element).isPresent()
+                        && BpmnDom.formKey(element).isPresent()
                 || BpmnDom.extension(element, "assignee")
                         .map(String::strip)
                         .equals(Optional.of(TaskAssignmentRule.APPLICANT));

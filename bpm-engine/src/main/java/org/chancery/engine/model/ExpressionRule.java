@@ -4,14 +4,11 @@ import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
-import org.w3c.dom.NamedNodeMap;
 import org.w3c.dom.Node;
-import org.w3c.dom.Text;
 
 /**
  * Checks all text in a process with {@link JuelValidator}, and all FEEL conditions and decisions with
@@ -48,7 +45,7 @@ final class ExpressionRule implements ModelRule {
     private static boolean isFeel(Element element, String text) {
         boolean feel =
                 "feel".equals(element.getAttribute("language")) || "feel".equals(element.getAttribute("scriptFormat"));
-        return feel && text.equals(ownText(element));
+        return feel && text.equals(BpmnDom.ownText(element));
     }
 
     private static Stream<Finding> checkDecisionText(ModelFile file, Element element, String text) {
@@ -74,20 +71,7 @@ final class ExpressionRule implements ModelRule {
     }
 
     private static Stream<String> texts(Element element) {
-        NamedNodeMap attributes = element.getAttributes();
-        Stream<String> values = IntStream.range(0, attributes.getLength())
-                .mapToObj(attributes::item)
-                .map(Node::getNodeValue);
-        return Stream.concat(values, Stream.of(ownText(element))).filter(value -> !value.isBlank());
-    }
-
-    private static String ownText(Element element) {
-        StringBuilder own = new StringBuilder();
-        for (Node child = element.getFirstChild(); child != null; child = child.getNextSibling()) {
-            if (child instanceof Text text) {
-                own.append(text.getData());
-            }
-        }
-        return own.toString();
+        Stream<String> values = BpmnDom.attributes(element).map(Node::getNodeValue);
+        return Stream.concat(values, Stream.of(BpmnDom.ownText(element))).filter(value -> !value.isBlank());
     }
 }

@@ -6,14 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.DecisionModel;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.form.FormField;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnNode;
 import org.chancery.engine.model.lint.ConditionCoverage;
-import org.chancery.engine.model.lint.ConditionCoverage.StringComparison;
 import org.w3c.dom.Element;
 
 /**
@@ -37,29 +36,27 @@ final class GatewayCoverageRule implements ModelRule {
     }
 
     private static Stream<Finding> check(ModelFile file, PossibleValues possibleValues) {
-        Map<String, Element> byId = new HashMap<>();
-        BpmnDom.walk(file.root()).forEach(element -> byId.putIfAbsent(element.getAttribute("id"), element));
-        Map<String, List<Element>> incoming = flows(file, "targetRef");
-        Map<String, List<Element>> outgoing = flows(file, "sourceRef");
-        return BpmnDom.walk(file.root())
-                .filter(element -> BpmnDom.is(element, "exclusiveGateway") || BpmnDom.is(element, "inclusiveGateway"))
-                .filter(gateway -> gateway.getAttribute("default").isEmpty() && byId.get(id(gateway)) == gateway)
-                .flatMap(gateway -> coveredValues(outgoing.getOrDefault(id(gateway), List.of()))
-                        .flatMap(covered -> incoming.getOrDefault(id(gateway), List.of()).stream()
-                                .filter(flow -> condition(flow).isEmpty())
-                                .map(flow -> flow.getAttribute("sourceRef"))
-                                .filter(step -> outgoing.get(step).size() == 1 && byId.containsKey(step))
-                                .flatMap(step -> possibleValues.of(byId.get(step), covered.variable()))
-                                .filter(value -> !covered.values().contains(value))
-                                .findFirst()
-                                .map(value -> Map.<String, Object>of("variable", covered.variable(), "value", value)))
-                        .map(details -> ModelRule.finding(file, gateway, "model.answer-without-flow", details))
-                        .stream());
+        return file.graph().elements().stream()
+                .flatMap(element -> file.graph().nodeOf(element).stream())
+                .filter(node -> node.is("exclusiveGateway") || node.is("inclusiveGateway"))
+                .filter(gateway -> gateway.attribute("default").isEmpty())
+                .flatMap(gateway -> findUncovered(gateway, possibleValues).stream()
+                        .map(value -> ModelRule.finding(file, gateway.element(), "model.answer-without-flow", value)));
     }
 
-    private static Optional<StringComparison> coveredValues(List<Element> flows) {
-        return ConditionCoverage.asStringComparison(
-                flows.stream().map(flow -> condition(flow).orElse("")).toList());
+    private static Optional<Map<String, Object>> findUncovered(BpmnNode gateway, PossibleValues possibleValues) {
+        List<String> conditions = gateway.outgoing().stream()
+                .map(flow -> flow.condition().map(Element::getTextContent).orElse(""))
+                .toList();
+        return ConditionCoverage.asStringComparison(conditions)
+                .flatMap(covered -> gateway.incoming().stream()
+                        .filter(flow -> !flow.isConditional())
+                        .flatMap(flow -> flow.source().stream())
+                        .filter(step -> step.outgoing().size() == 1)
+                        .flatMap(step -> possibleValues.of(step.element(), covered.variable()))
+                        .filter(value -> !covered.values().contains(value))
+                        .findFirst()
+                        .map(value -> Map.<String, Object>of("variable", covered.variable(), "value", value)));
     }
 
     /** @param cache the values of each requested output, since many steps may use the same large table */
@@ -92,7 +89,7 @@ final class GatewayCoverageRule implements ModelRule {
         }
 
         private Stream<String> options(Element step, String variable) {
-            return FormReference.of(step)
+            return BpmnDom.formKey(step)
                     .map(files.forms()::get)
                     .flatMap(form -> form.field(variable))
                     .filter(field -> field.kind() == FormField.Kind.CHOICE && !field.readOnly())
@@ -113,22 +110,5 @@ final class GatewayCoverageRule implements ModelRule {
                     .distinct()
                     .toList();
         }
-    }
-
-    private static Map<String, List<Element>> flows(ModelFile file, String end) {
-        return BpmnDom.walk(file.root())
-                .filter(element -> BpmnDom.is(element, "sequenceFlow"))
-                .collect(Collectors.groupingBy(flow -> flow.getAttribute(end)));
-    }
-
-    private static Optional<String> condition(Element flow) {
-        return BpmnDom.children(flow)
-                .filter(element -> BpmnDom.is(element, "conditionExpression"))
-                .map(Element::getTextContent)
-                .findFirst();
-    }
-
-    private static String id(Element element) {
-        return element.getAttribute("id");
     }
 }

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 
 /**
  * Requires inbox columns to be non-personal, shared fields, because every department with a task in the case sees them.
@@ -14,8 +14,7 @@ final class InboxColumnRule implements ModelRule {
     @Override
     public Stream<Finding> check(ParsedDeployment files) {
         return files.processes().stream()
-                .flatMap(file -> BpmnDom.children(file.root())
-                        .filter(element -> BpmnDom.is(element, "process"))
+                .flatMap(file -> BpmnDom.children(file.root(), "process")
                         .filter(element -> BpmnDom.property(element, ProcessMetadata.INBOX_COLUMNS)
                                 .isPresent())
                         .flatMap(process -> invalidColumns(files, ProcessMetadata.of(file, process.getAttribute("id")))

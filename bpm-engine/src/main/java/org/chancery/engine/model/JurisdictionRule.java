@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.form.FormField;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 
 /** Requires the jurisdiction field to be a public field of the start form, because a case's shard is public. */
 final class JurisdictionRule implements ModelRule {
@@ -12,8 +12,7 @@ final class JurisdictionRule implements ModelRule {
     @Override
     public Stream<Finding> check(ParsedDeployment files) {
         return files.processes().stream()
-                .flatMap(file -> BpmnDom.children(file.root())
-                        .filter(element -> BpmnDom.is(element, "process"))
+                .flatMap(file -> BpmnDom.children(file.root(), "process")
                         .flatMap(process -> BpmnDom.property(process, ProcessMetadata.JURISDICTION).stream()
                                 .filter(key -> !isValidRoutingField(
                                         files, ProcessMetadata.of(file, process.getAttribute("id")), key))

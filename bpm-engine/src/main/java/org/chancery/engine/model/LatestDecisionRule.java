@@ -3,7 +3,7 @@ package org.chancery.engine.model;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 
 /**
  * Warns about decisions bound to the latest version (Camunda Modeler's default), which changes the rules for running

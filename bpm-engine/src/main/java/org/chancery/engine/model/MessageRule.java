@@ -3,7 +3,7 @@ package org.chancery.engine.model;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 
 /** Requires every element that sends to another case to specify the message and the recipient. */
 final class MessageRule implements ModelRule {

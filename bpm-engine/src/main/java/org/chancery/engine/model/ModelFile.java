@@ -2,8 +2,11 @@ package org.chancery.engine.model;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ModelXmlParser;
+import org.chancery.engine.model.graph.BpmnDefinitions;
 import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
@@ -13,8 +16,9 @@ import org.xml.sax.SAXParseException;
  *
  * @param name the file name
  * @param root the document element
+ * @param graph has no processes unless this is a BPMN file
  */
-public record ModelFile(String name, Element root) {
+public record ModelFile(String name, Element root, BpmnDefinitions graph) {
 
     static final int MAX_DEPTH = ModelXmlParser.MAX_DEPTH;
 
@@ -37,7 +41,8 @@ public record ModelFile(String name, Element root) {
 
     public static ModelFile read(String name, byte[] content) throws UnreadableModelException {
         try {
-            return new ModelFile(name, ModelXmlParser.parse(content));
+            Element root = ModelXmlParser.parse(content);
+            return new ModelFile(name, root, new BpmnDefinitions(root));
         } catch (SAXParseException e) {
             if (e.getMessage().contains(TOO_DEEP)) {
                 throw new UnreadableModelException(
@@ -59,6 +64,24 @@ public record ModelFile(String name, Element root) {
                             "model.malformed",
                             Map.of("line", 0, "column", 0, "reason", String.valueOf(e.getMessage()))),
                     e);
+        }
+    }
+
+    /** @throws EngineException.Failed if the file cannot be parsed */
+    static ModelFile readDeployed(String name, byte[] content) {
+        try {
+            return read(name, content);
+        } catch (UnreadableModelException e) {
+            throw new EngineException.Failed("deployed model cannot be read: " + name, e);
+        }
+    }
+
+    /** Returns nothing for an unreadable file, which is reported by the checks and at deployment. */
+    static Stream<ModelFile> tryRead(String name, byte[] content) {
+        try {
+            return Stream.of(read(name, content));
+        } catch (UnreadableModelException unreadable) {
+            return Stream.empty();
         }
     }
 }

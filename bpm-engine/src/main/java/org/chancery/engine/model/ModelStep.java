@@ -1,24 +1,33 @@
 package org.chancery.engine.model;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnNode;
 import org.w3c.dom.Element;
 
 /**
- * A task, subprocess or event of a process. Gateways are excluded, because a join runs once per branch.
+ * An immutable copy of a {@link BpmnNode}, which threads can share.
  *
- * @param kind the XML element name, e.g. {@code userTask}
+ * @param tag the XML element name, e.g. {@code userTask}
+ * @param parent the id of the enclosing process or subprocess
+ * @param reference the host of a boundary event or the name of a link; otherwise empty
+ * @param multiInstance whether it is a multi-instance activity
  * @param target the target duration
  * @param template the template handler that it calls; empty if there is none or it is misconfigured
  */
 public record ModelStep(
-        String id, String name, String kind, Optional<Duration> target, Optional<TemplateHandler> template) {
+        String id,
+        String name,
+        String tag,
+        Kind kind,
+        String parent,
+        String reference,
+        boolean multiInstance,
+        Optional<Duration> target,
+        Optional<TemplateHandler> template) {
 
     /** Extension property of a step: an ISO 8601 duration in days, hours, minutes and seconds, e.g. {@code PT4H}. */
     static final String TARGET = "targetDuration";
@@ -26,29 +35,76 @@ public record ModelStep(
     private static final Pattern KINDS = Pattern.compile("task|\\w+Task|subProcess|transaction|callActivity|\\w+Event");
     private static final Duration MAX_TARGET = Duration.ofDays(3660);
 
-    /** Returns the steps of a deployed process, in file order. */
-    public static List<ModelStep> of(String bpmn, String processKey) {
-        try {
-            return BpmnDom.children(ModelFile.read(processKey, bpmn.getBytes(StandardCharsets.UTF_8))
-                            .root())
-                    .filter(element -> BpmnDom.is(element, "process") && processKey.equals(element.getAttribute("id")))
-                    .flatMap(BpmnDom::walk)
-                    .filter(ModelStep::isStep)
-                    .map(element -> new ModelStep(
-                            element.getAttribute("id"),
-                            element.getAttribute("name"),
-                            element.getLocalName(),
-                            BpmnDom.property(element, TARGET).flatMap(ModelStep::parseTarget),
-                            TemplateRule.tryParse(element)))
-                    .toList();
-        } catch (ModelFile.UnreadableModelException e) {
-            throw new EngineException.Failed("deployed model cannot be read: " + processKey, e);
-        }
+    /** Classifies a step for the purpose of skipping it. */
+    public enum Kind {
+        START,
+        END,
+        BOUNDARY,
+        /** A user task, or an external task that is subject to the four-eyes principle. */
+        TASK,
+        CALL,
+        TIMER,
+        /** An automated task or a wait for a message. */
+        WORK,
+        RULE,
+        /** A gateway that does not synchronise. */
+        CHOICE,
+        /** A gateway that waits for its incoming branches. */
+        PARALLEL,
+        SUBPROCESS,
+        LINK
     }
 
-    /** Returns whether this is an activity rather than an event. */
+    /**
+     * @param separated whether the step is subject to separation of duties
+     * @return empty for a kind of node that the engine cannot run
+     */
+    static Optional<ModelStep> of(BpmnNode node, boolean separated) {
+        return classify(node)
+                .map(kind -> new ModelStep(
+                        node.element().getAttribute("id"),
+                        node.element().getAttribute("name"),
+                        node.kind(),
+                        separated ? Kind.TASK : kind,
+                        node.scope().element().getAttribute("id"),
+                        node.linkName().orElse(node.attribute("attachedToRef")),
+                        node.isMultiInstance(),
+                        BpmnDom.property(node.element(), TARGET).flatMap(ModelStep::parseTarget),
+                        TemplateRule.tryParse(node.element())));
+    }
+
+    private static Optional<Kind> classify(BpmnNode node) {
+        return Optional.ofNullable(
+                switch (node.kind()) {
+                    case "startEvent" -> Kind.START;
+                    case "endEvent" -> Kind.END;
+                    case "boundaryEvent" -> Kind.BOUNDARY;
+                    case "userTask" -> Kind.TASK;
+                    case "callActivity" -> Kind.CALL;
+                    case "businessRuleTask" -> Kind.RULE;
+                    case "task", "serviceTask", "sendTask", "receiveTask", "scriptTask", "manualTask" -> Kind.WORK;
+                    case "exclusiveGateway", "eventBasedGateway" -> Kind.CHOICE;
+                    case "parallelGateway", "inclusiveGateway" -> Kind.PARALLEL;
+                    case "subProcess", "transaction" -> Kind.SUBPROCESS;
+                    case "intermediateCatchEvent", "intermediateThrowEvent" -> classifyEvent(node);
+                    default -> null;
+                });
+    }
+
+    /** A conditional event may wait for a decision elsewhere in the case, so it is treated like a rule task. */
+    private static Kind classifyEvent(BpmnNode node) {
+        if (node.hasTrigger("timer")) {
+            return Kind.TIMER;
+        }
+        if (node.hasTrigger("conditional")) {
+            return Kind.RULE;
+        }
+        return node.hasTrigger("link") ? Kind.LINK : Kind.WORK;
+    }
+
+    /** Returns whether this is an activity rather than an event or gateway. */
     public boolean isActivity() {
-        return !kind.endsWith("Event");
+        return !tag.endsWith("Event") && !tag.endsWith("Gateway");
     }
 
     static boolean isStep(Element element) {

@@ -2,6 +2,8 @@ package org.chancery.engine.model;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,21 +12,26 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.PublicFacts;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnScope;
 import org.w3c.dom.Element;
 
 /**
- * The metadata of a deployed process that views and forms need.
+ * The structure and settings of a process, deployed or not. Unlike its graph, it can be cached and shared by threads.
  *
  * @param startForm the key of the applicant's start form
  * @param taskForms the form key by user task id, in file order
  * @param taskGroups the candidate groups by user task id; empty for the applicant's tasks
  * @param opensDocuments by user task id, whether the task grants access to the applicant's documents, if declared
  * @param names the element names by id
+ * @param steps the flow nodes by id, in file order
  * @param flows the sequence flows
+ * @param separatedSteps the ids of the steps that are subject to separation of duties
  * @param workerInputs by task id, the variables that an external worker receives
  * @param workerResults by task id, the variables that an external worker may set
  * @param errors the declared error codes
@@ -40,7 +47,9 @@ public record ProcessMetadata(
         Map<String, Set<String>> taskGroups,
         Map<String, Boolean> opensDocuments,
         Map<String, String> names,
+        Map<String, ModelStep> steps,
         List<Flow> flows,
+        Set<String> separatedSteps,
         Map<String, Set<String>> workerInputs,
         Map<String, Set<String>> workerResults,
         Set<String> errors,
@@ -77,6 +86,24 @@ public record ProcessMetadata(
     /** A sequence flow between two elements. */
     public record Flow(String id, String source, String target) {}
 
+    /** Parses an executable process; empty if no readable file contains it. */
+    public static Optional<ProcessMetadata> of(ModelFiles files, String key) {
+        return DeploymentHistory.parseReadable(files, ".bpmn")
+                .filter(file -> DeploymentHistory.processKeys(file).anyMatch(key::equals))
+                .findFirst()
+                .map(file -> of(file, key));
+    }
+
+    /**
+     * Parses a process; empty if the file does not contain it.
+     *
+     * @throws EngineException.Failed if the file is unreadable
+     */
+    public static Optional<ProcessMetadata> parse(byte[] bpmn, String key) {
+        ModelFile file = ModelFile.readDeployed(key, bpmn);
+        return file.graph().process(key).map(found -> of(file, key));
+    }
+
     static ProcessMetadata of(ModelFile file, String processKey) {
         Map<String, String> taskForms = new LinkedHashMap<>();
         Map<String, Set<String>> taskGroups = new LinkedHashMap<>();
@@ -87,20 +114,26 @@ public record ProcessMetadata(
         Map<String, Set<String>> workerResults = new LinkedHashMap<>();
         Optional<String> start = Optional.empty();
         Optional<Integer> retention = Optional.empty();
-        var process = BpmnDom.walk(file.root())
-                .filter(element -> BpmnDom.is(element, "process") && processKey.equals(element.getAttribute("id")))
-                .findFirst()
+        BpmnScope scope = file.graph()
+                .process(processKey)
                 .orElseThrow(() -> new IllegalStateException("no process " + processKey + " in " + file.name()));
+        Element process = scope.element();
+        Set<String> separated = findSeparatedSteps(process);
+        Map<String, ModelStep> steps = new LinkedHashMap<>();
+        scope.allNodes()
+                .flatMap(node -> ModelStep.of(node, separated.contains(node.id())).stream())
+                .forEach(step -> steps.put(step.id(), step));
+        Map<String, TemplateHandler> templates = new HashMap<>();
+        steps.forEach((id, step) -> step.template().ifPresent(template -> templates.put(id, template)));
         for (var element : BpmnDom.walk(process).toList()) {
             if (element.hasAttribute("id")) {
                 names.put(element.getAttribute("id"), element.getAttribute("name"));
             }
-            if (BpmnDom.isExtension(element, "property") && WORKER_RESULTS.equals(element.getAttribute("name"))) {
+            if (BpmnDom.isProperty(element, WORKER_RESULTS)) {
                 workerResults.put(BpmnDom.ownerId(element), PublicFacts.parseNames(element.getAttribute("value")));
-            } else if (BpmnDom.isExtension(element, "property") && WORKER_INPUTS.equals(element.getAttribute("name"))) {
+            } else if (BpmnDom.isProperty(element, WORKER_INPUTS)) {
                 workerInputs.put(BpmnDom.ownerId(element), PublicFacts.parseNames(element.getAttribute("value")));
-            } else if (BpmnDom.isExtension(element, "property")
-                    && RETENTION_DAYS.equals(element.getAttribute("name"))) {
+            } else if (BpmnDom.isProperty(element, RETENTION_DAYS)) {
                 retention = parseDays(element.getAttribute("value"));
             } else if (BpmnDom.is(element, "sequenceFlow")) {
                 flows.add(new Flow(
@@ -108,12 +141,12 @@ public record ProcessMetadata(
                         element.getAttribute("sourceRef"),
                         element.getAttribute("targetRef")));
             } else if (BpmnDom.is(element, "userTask")) {
-                FormReference.of(element).ifPresent(form -> taskForms.put(element.getAttribute("id"), form));
+                BpmnDom.formKey(element).ifPresent(form -> taskForms.put(element.getAttribute("id"), form));
                 taskGroups.put(element.getAttribute("id"), candidateGroups(element));
                 BpmnDom.property(element, OPENS_DOCUMENTS)
                         .ifPresent(value -> opensDocuments.put(element.getAttribute("id"), value.equals("true")));
             } else if (BpmnDom.is(element, "startEvent") && element.getParentNode() == process && start.isEmpty()) {
-                start = FormReference.of(element);
+                start = BpmnDom.formKey(element);
             }
         }
         Set<String> errors = BpmnDom.walk(file.root())
@@ -127,7 +160,9 @@ public record ProcessMetadata(
                 taskGroups,
                 opensDocuments,
                 names,
+                steps,
                 flows,
+                separated,
                 workerInputs,
                 workerResults,
                 errors,
@@ -139,8 +174,26 @@ public record ProcessMetadata(
                         .distinct()
                         .toList(),
                 MessageDeclarations.of(file, process),
-                TemplateRule.parseAll(process),
+                templates,
                 start.isEmpty() && declaresExOfficio(process));
+    }
+
+    private static Set<String> findSeparatedSteps(Element process) {
+        Set<String> separatedSteps = new HashSet<>();
+        BpmnDom.walk(process)
+                .filter(element -> BpmnDom.isProperty(element, SeparationRule.SEPARATE_FROM))
+                .forEach(element -> {
+                    separatedSteps.add(BpmnDom.ownerId(element));
+                    PublicFacts.parseNames(element.getAttribute("value")).stream()
+                            .filter(name -> !CrossProcessSeparationCheck.isCrossProcessReference(element, name))
+                            .forEach(separatedSteps::add);
+                });
+        return separatedSteps;
+    }
+
+    /** Returns the tasks, subprocesses and events. Gateways are excluded, because a join runs once per branch. */
+    public Stream<ModelStep> activitiesAndEvents() {
+        return steps.values().stream().filter(step -> !step.tag().endsWith("Gateway"));
     }
 
     static boolean declaresExOfficio(Element process) {

@@ -1,10 +1,10 @@
 package org.chancery.engine.model;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -12,8 +12,11 @@ import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler.Effects;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 import org.w3c.dom.Element;
+import org.w3c.dom.Node;
 
 /**
  * Checks the obligations of a public service, meaning a process with a start form: both legal clocks, a public status,
@@ -35,44 +38,41 @@ final class PublicServiceRule implements ModelRule {
 
     @Override
     public Stream<Finding> check(ParsedDeployment files) {
-        Map<String, Element> processes = new HashMap<>();
-        Map<Element, ModelFile> fileOf = new HashMap<>();
-        Map<String, TemplateHandler> templates = new HashMap<>();
+        Map<String, BpmnScope> processes = new HashMap<>();
+        Map<Node, ModelFile> fileOf = new HashMap<>();
+        List<BpmnScope> services = new ArrayList<>();
         for (ModelFile file : files.processes()) {
-            fileOf.put(file.root(), file);
-            processes(file).forEach(process -> {
-                processes.put(process.getAttribute("id"), process);
-                TemplateRule.parseAll(process)
-                        .forEach((id, template) -> templates.put(file.name() + "#" + id, template));
+            fileOf.put(file.root().getOwnerDocument(), file);
+            file.graph().processes().map(file.graph()::scopeOf).forEach(process -> {
+                processes.put(process.element().getAttribute("id"), process);
+                if (isService(process)) {
+                    services.add(process);
+                }
             });
         }
-        Function<Element, ModelFile> file =
-                element -> fileOf.get(element.getOwnerDocument().getDocumentElement());
-        Function<Element, Stream<Effects>> effects = element -> Stream.concat(
-                Optional.ofNullable(templates.get(file.apply(element).name() + "#" + element.getAttribute("id")))
-                        .map(TemplateHandler::effects)
-                        .stream(),
-                calledHandlers(element).flatMap(name -> Stream.ofNullable(handlerEffects.get(name))));
+        Map<BpmnNode, List<Effects>> cache = new HashMap<>();
+        Function<BpmnNode, Stream<Effects>> effects = node -> cache.computeIfAbsent(node, this::effectsOf).stream();
         List<String> missingFollowUps = followUps.stream()
                 .filter(key ->
                         !processes.containsKey(key) && !files.isDeployed().test(key))
                 .toList();
         ReachabilityGraph.Budget budget = new ReachabilityGraph.Budget();
-        Function<Element, Stream<Violation>> violations = process -> {
+        Function<BpmnScope, Stream<Violation>> violations = process -> {
             try {
                 return new ServiceCheck(process, new ReachabilityGraph(process, processes, budget), effects)
                         .violations(missingFollowUps).stream();
             } catch (ReachabilityGraph.BudgetExceededException unknown) {
-                return Stream.of(new Violation(process, "service.too-intricate"));
+                return Stream.of(new Violation(process.element(), "service.too-intricate"));
             }
         };
-        return files.processes().stream()
-                .flatMap(PublicServiceRule::processes)
-                .filter(PublicServiceRule::isService)
+        return services.stream()
                 .flatMap(violations)
                 .distinct()
-                .map(violation -> ModelRule.finding(
-                        file.apply(violation.element()), violation.element(), violation.code(), violation.details()));
+                .map(found -> ModelRule.finding(
+                        fileOf.get(found.element().getOwnerDocument()),
+                        found.element(),
+                        found.code(),
+                        found.details()));
     }
 
     private record Violation(Element element, String code, Map<String, Object> details) {
@@ -82,67 +82,74 @@ final class PublicServiceRule implements ModelRule {
         }
     }
 
-    private record ServiceCheck(Element process, ReachabilityGraph graph, Function<Element, Stream<Effects>> effects) {
+    private record ServiceCheck(BpmnScope process, ReachabilityGraph graph, Function<BpmnNode, Stream<Effects>> effects) {
 
         List<Violation> violations(List<String> missingFollowUps) {
-            Set<Element> all = graph.reachableFrom(graph.starts(), element -> false);
+            Set<BpmnNode> all = graph.reachableFrom(graph.starts(), node -> false);
             return Stream.of(checkClocks(all), checkStatuses(), checkEnd(all, missingFollowUps), checkRejections(all))
                     .flatMap(Function.identity())
                     .toList();
         }
 
         /** The clock must start before any department receives the case. */
-        private Stream<Violation> checkClocks(Set<Element> all) {
+        private Stream<Violation> checkClocks(Set<BpmnNode> all) {
             if (all.stream().noneMatch(this::startsClock)) {
-                return Stream.of(new Violation(process, "service.no-clock"));
+                return Stream.of(new Violation(process.element(), "service.no-clock"));
             }
             return graph.reachableFrom(graph.starts(), this::startsClock).stream()
                     .filter(PublicServiceRule::isDepartmentTask)
                     .limit(1)
-                    .map(task -> new Violation(task, "service.before-clock"));
+                    .map(task -> new Violation(task.element(), "service.before-clock"));
         }
 
         private Stream<Violation> checkStatuses() {
             return graph.endsWithout(this::setsFinalStatus).stream()
-                    .map(end -> new Violation(end, "service.no-status"));
+                    .map(end -> new Violation(end.element(), "service.no-status"));
         }
 
-        private Stream<Violation> checkEnd(Set<Element> all, List<String> missingFollowUps) {
+        private Stream<Violation> checkEnd(Set<BpmnNode> all, List<String> missingFollowUps) {
             if (all.stream()
-                    .noneMatch(element -> BpmnDom.is(element, "endEvent") && element.getParentNode() == process)) {
-                return Stream.of(new Violation(process, "service.never-ends"));
+                    .noneMatch(node -> node.is("endEvent") && node.scope() == process)) {
+                return Stream.of(new Violation(process.element(), "service.never-ends"));
             }
             return missingFollowUps.stream()
-                    .map(key -> new Violation(process, "service.no-follow-up", Map.of("process", key)));
+                    .map(key -> new Violation(process.element(), "service.no-follow-up", Map.of("process", key)));
         }
 
         /** A department's task must lie between an automatic trigger and the rejection, or be reachable afterwards. */
-        private Stream<Violation> checkRejections(Set<Element> all) {
-            List<Element> automaticTriggers = Stream.of(
+        private Stream<Violation> checkRejections(Set<BpmnNode> all) {
+            List<BpmnNode> automaticTriggers = Stream.of(
                             graph.starts().stream(),
-                            all.stream().filter(element -> BpmnDom.is(element, "businessRuleTask")),
+                            all.stream().filter(node -> node.is("businessRuleTask")),
                             all.stream()
                                     .filter(PublicServiceRule::isDepartmentTask)
                                     .flatMap(graph::externalBoundaryEvents))
                     .flatMap(Function.identity())
                     .toList();
             return graph.reachableFrom(automaticTriggers, PublicServiceRule::isDepartmentTask).stream()
-                    .filter(element -> effects.apply(element)
+                    .filter(node -> effects.apply(node)
                             .anyMatch(one -> one.statuses().contains(Status.REFUSED)))
-                    .filter(element -> graph.reachableFrom(List.of(element), none -> false).stream()
+                    .filter(node -> graph.reachableFrom(List.of(node), none -> false).stream()
                             .noneMatch(PublicServiceRule::isDepartmentTask))
-                    .map(element -> new Violation(element, "service.refused-by-machine"));
+                    .map(node -> new Violation(node.element(), "service.refused-by-machine"));
         }
 
-        private boolean startsClock(Element element) {
-            return effects.apply(element).anyMatch(Effects::startsClock);
+        private boolean startsClock(BpmnNode node) {
+            return effects.apply(node).anyMatch(Effects::startsClock);
         }
 
-        private boolean setsFinalStatus(Element element) {
-            return effects.apply(element)
+        private boolean setsFinalStatus(BpmnNode node) {
+            return effects.apply(node)
                     .map(Effects::statuses)
                     .anyMatch(statuses -> !statuses.isEmpty() && Collections.disjoint(statuses, IN_PROGRESS));
         }
+    }
+
+    private List<Effects> effectsOf(BpmnNode step) {
+        return Stream.concat(
+                        TemplateRule.tryParse(step.element()).map(TemplateHandler::effects).stream(),
+                        calledHandlers(step.element()).flatMap(name -> Stream.ofNullable(handlerEffects.get(name))))
+                .toList();
     }
 
     /** Returns the handlers called by the step, its event definition or its listeners. */
@@ -153,18 +160,13 @@ final class PublicServiceRule implements ModelRule {
         return Stream.concat(Stream.of(step), parts).flatMap(element -> TemplateRule.calledHandler(element).stream());
     }
 
-    private static boolean isDepartmentTask(Element element) {
-        return BpmnDom.is(element, "userTask")
-                && BpmnDom.extension(element, "candidateGroups").isPresent();
+    private static boolean isDepartmentTask(BpmnNode node) {
+        return node.is("userTask")
+                && BpmnDom.extension(node.element(), "candidateGroups").isPresent();
     }
 
-    private static boolean isService(Element process) {
-        return BpmnDom.children(process)
-                .anyMatch(element -> BpmnDom.is(element, "startEvent")
-                        && FormReference.of(element).isPresent());
-    }
-
-    private static Stream<Element> processes(ModelFile file) {
-        return BpmnDom.children(file.root()).filter(element -> BpmnDom.is(element, "process"));
+    private static boolean isService(BpmnScope process) {
+        return process.starts().stream()
+                .anyMatch(start -> BpmnDom.formKey(start.element()).isPresent());
     }
 }

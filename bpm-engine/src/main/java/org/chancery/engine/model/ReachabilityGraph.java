@@ -1,20 +1,21 @@
 package org.chancery.engine.model;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
+import org.chancery.engine.model.graph.GraphSearch;
 import org.w3c.dom.Element;
 
 /**
@@ -24,7 +25,7 @@ import org.w3c.dom.Element;
 final class ReachabilityGraph {
 
     /** @param leavesSource whether the token leaves the source, rather than starting a parallel branch */
-    private record Edge(Element to, boolean leavesSource) {}
+    private record Edge(BpmnNode to, boolean leavesSource) {}
 
     /** Bounds the time and memory of one check, since edges and traversals can be quadratic in the number of steps. */
     static final class Budget {
@@ -43,58 +44,45 @@ final class ReachabilityGraph {
     /** Thrown by the constructor or a traversal when the {@link Budget} is exhausted. */
     static final class BudgetExceededException extends RuntimeException {}
 
-    private static final Set<String> PROPAGATING_TRIGGERS =
-            Set.of("errorEventDefinition", "escalationEventDefinition", "cancelEventDefinition");
-
     private final Budget budget;
-    private final Map<Element, List<Edge>> edgesBySource = new HashMap<>();
-    private final Map<String, Element> processes;
-    private final List<Element> starts;
+    private final Map<BpmnNode, List<Edge>> edgesBySource = new HashMap<>();
+    private final Map<String, BpmnScope> processes;
+    private final List<BpmnNode> starts;
 
     /** @param processes all processes in the same files, by key */
-    ReachabilityGraph(Element process, Map<String, Element> processes, Budget budget) {
+    ReachabilityGraph(BpmnScope process, Map<String, BpmnScope> processes, Budget budget) {
         this.budget = budget;
         this.processes = processes;
-        this.starts = starts(process);
-        Set<Element> seen = new HashSet<>(Set.of(process));
-        Deque<Element> scopes = new ArrayDeque<>(seen);
-        while (!scopes.isEmpty()) {
-            connectScope(scopes.pop()).filter(seen::add).forEach(scopes::push);
-        }
+        this.starts = process.starts();
+        GraphSearch.reachable(Stream.of(process), this::connectScope);
     }
 
-    List<Element> starts() {
+    List<BpmnNode> starts() {
         return starts;
     }
 
     /** Returns the boundary events that fire independently of the step's performer: timers, messages, conditions. */
-    Stream<Element> externalBoundaryEvents(Element step) {
+    Stream<BpmnNode> externalBoundaryEvents(BpmnNode step) {
         return edgesFrom(step).stream()
                 .map(Edge::to)
-                .filter(node -> BpmnDom.is(node, "boundaryEvent") && !hasPropagatingTrigger(node));
+                .filter(node -> node.is("boundaryEvent") && !hasPropagatingTrigger(node));
     }
 
     /** Returns the steps reachable from the sources without entering a step that matches {@code stops}. */
-    SequencedSet<Element> reachableFrom(Collection<Element> sources, Predicate<Element> stops) {
-        SequencedSet<Element> reached = new LinkedHashSet<>();
-        Deque<Element> next = new ArrayDeque<>(sources);
-        while (!next.isEmpty()) {
-            Element node = next.poll();
-            if (!stops.test(node) && reached.add(node)) {
-                edgesFrom(node).forEach(edge -> next.add(edge.to()));
-            }
-        }
-        return reached;
+    SequencedSet<BpmnNode> reachableFrom(Collection<BpmnNode> sources, Predicate<BpmnNode> stops) {
+        return GraphSearch.reachable(
+                sources.stream().filter(stops.negate()),
+                node -> edgesFrom(node).stream().map(Edge::to).filter(stops.negate()));
     }
 
     /** Returns the ends that a case can reach without any branch passing a step that matches the predicate. */
-    List<Element> endsWithout(Predicate<Element> required) {
-        Set<Element> lastFirst = reachableFrom(starts, required.or(ReachabilityGraph::isThrowingEnd))
+    List<BpmnNode> endsWithout(Predicate<BpmnNode> required) {
+        Set<BpmnNode> lastFirst = reachableFrom(starts, required.or(ReachabilityGraph::isThrowingEnd))
                 .reversed();
-        Set<Element> open = new HashSet<>();
+        Set<BpmnNode> open = new HashSet<>();
         for (boolean grown = true; grown; ) {
             grown = false;
-            for (Element node : lastFirst) {
+            for (BpmnNode node : lastFirst) {
                 grown |= canEndUnmatched(node, open) && open.add(node);
             }
         }
@@ -103,7 +91,7 @@ final class ReachabilityGraph {
                 .toList();
     }
 
-    private boolean isEnd(Element node) {
+    private boolean isEnd(BpmnNode node) {
         return edgesFrom(node).stream().noneMatch(Edge::leavesSource);
     }
 
@@ -111,30 +99,27 @@ final class ReachabilityGraph {
      * One matching branch suffices among parallel branches, but every alternative must match. An inclusive gateway is
      * optimistically treated as parallel, since its combinations depend on the conditions.
      */
-    private boolean canEndUnmatched(Element node, Set<Element> open) {
-        boolean exclusive = BpmnDom.is(node, "exclusiveGateway") || BpmnDom.is(node, "eventBasedGateway");
-        Map<Boolean, List<Element>> byExclusive = edgesFrom(node).stream()
+    private boolean canEndUnmatched(BpmnNode node, Set<BpmnNode> open) {
+        Map<Boolean, List<BpmnNode>> byExclusive = edgesFrom(node).stream()
                 .filter(Edge::leavesSource)
                 .map(Edge::to)
                 .collect(Collectors.partitioningBy(
-                        to -> exclusive || BpmnDom.is(to, "boundaryEvent") || BpmnDom.is(to, "startEvent")));
-        List<Element> parallel = byExclusive.get(false);
+                        to -> node.isExclusive() || to.is("boundaryEvent") || to.is("startEvent")));
+        List<BpmnNode> parallel = byExclusive.get(false);
         return isEnd(node)
                 || byExclusive.get(true).stream().anyMatch(open::contains)
                 || !parallel.isEmpty() && open.containsAll(parallel);
     }
 
-    private List<Edge> edgesFrom(Element node) {
+    private List<Edge> edgesFrom(BpmnNode node) {
         List<Edge> edges = edgesBySource.getOrDefault(node, List.of());
         budget.spend(1 + edges.size());
         return edges;
     }
 
-    private void addEdge(Element node, Element to, boolean leavesSource) {
+    private void addEdge(BpmnNode node, BpmnNode to, boolean leavesSource) {
         budget.spend(1);
-        if (node != null && to != null) { // another rule reports dangling references
-            edgesBySource.computeIfAbsent(node, none -> new ArrayList<>()).add(new Edge(to, leavesSource));
-        }
+        edgesBySource.computeIfAbsent(node, none -> new ArrayList<>()).add(new Edge(to, leavesSource));
     }
 
     /**
@@ -142,97 +127,76 @@ final class ReachabilityGraph {
      *
      * @return the scopes that they lead into
      */
-    private Stream<Element> connectScope(Element scope) {
-        Map<String, Element> steps = new HashMap<>();
-        children(scope).forEach(step -> steps.put(step.getAttribute("id"), step));
-        List<Element> inner = new ArrayList<>();
-        for (Element node : BpmnDom.children(scope).toList()) {
-            if (BpmnDom.is(node, "sequenceFlow")) {
-                Element target = steps.get(node.getAttribute("targetRef"));
-                exits(steps.get(node.getAttribute("sourceRef"))).forEach(exit -> addEdge(exit, target, true));
-            } else if (BpmnDom.is(node, "boundaryEvent")) {
-                Element host = steps.get(node.getAttribute("attachedToRef"));
-                addEdge(host, node, isInterrupting(node));
-                if (host != null && hasPropagatingTrigger(node) && innerScope(host) instanceof Element content) {
-                    throwEvents(content).forEach(event -> addEdge(event, node, false));
-                }
-            } else if (BpmnDom.is(node, "intermediateThrowEvent")
-                    && !linkName(node).isEmpty()) {
-                children(scope)
-                        .filter(other -> BpmnDom.is(other, "intermediateCatchEvent")
-                                && linkName(other).equals(linkName(node)))
-                        .forEach(other -> addEdge(node, other, true));
-            } else if (innerScope(node) instanceof Element content) {
-                inner.add(content);
-                boolean byEvent = node.getAttribute("triggeredByEvent").equals("true");
-                for (Element start : starts(content)) {
-                    (byEvent ? starts(scope) : List.of(node))
-                            .forEach(entry -> addEdge(entry, start, !byEvent || isInterrupting(start)));
-                }
+    private Stream<BpmnScope> connectScope(BpmnScope scope) {
+        for (Element child : BpmnDom.children(scope.element()).toList()) {
+            budget.spend(1);
+            scope.file().nodeOf(child).ifPresent(this::connectNode);
+            if (BpmnDom.is(child, "sequenceFlow")) { // another rule reports dangling references
+                Optional<BpmnNode> target = scope.node(child.getAttribute("targetRef"));
+                scope.node(child.getAttribute("sourceRef")).stream()
+                        .flatMap(this::exits)
+                        .forEach(exit -> target.ifPresent(to -> addEdge(exit, to, true)));
             }
         }
-        return inner.stream();
+        return scope.nodes().stream().flatMap(node -> innerScope(node).stream());
+    }
+
+    private void connectNode(BpmnNode node) {
+        node.host().ifPresent(host -> {
+            addEdge(host, node, isInterrupting(node));
+            if (hasPropagatingTrigger(node)) {
+                innerScope(host).stream().flatMap(this::throwEvents).forEach(event -> addEdge(event, node, false));
+            }
+        });
+        node.linkTarget().ifPresent(target -> addEdge(node, target, true));
+        boolean byEvent = node.isEventSubProcess();
+        for (BpmnNode start : innerScope(node).map(BpmnScope::starts).orElse(List.of())) {
+            for (BpmnNode entry : byEvent ? node.scope().starts() : List.of(node)) {
+                addEdge(entry, start, !byEvent || isInterrupting(start));
+            }
+        }
     }
 
     /** Returns where a step's outgoing flows start: at the end events of its inner scope, or at the step itself. */
-    private Stream<Element> exits(Element step) {
-        return step != null && innerScope(step) instanceof Element content
-                ? children(content).filter(node -> BpmnDom.is(node, "endEvent") && !isThrowingEnd(node))
-                : Stream.of(step);
+    private Stream<BpmnNode> exits(BpmnNode step) {
+        return innerScope(step)
+                .map(content -> children(content).filter(node -> node.is("endEvent") && !isThrowingEnd(node)))
+                .orElseGet(() -> Stream.of(step));
     }
 
     /** Returns the events in a scope, at any depth, that throw an error, escalation or cancellation. */
-    private Stream<Element> throwEvents(Element scope) {
-        return children(scope).flatMap(node -> {
-            boolean throwing = BpmnDom.is(node, "endEvent") || BpmnDom.is(node, "intermediateThrowEvent");
-            return throwing
-                    ? Stream.of(node).filter(ReachabilityGraph::hasPropagatingTrigger)
-                    : innerScope(node) == node ? throwEvents(node) : Stream.empty();
-        });
+    private Stream<BpmnNode> throwEvents(BpmnScope scope) {
+        return children(scope)
+                .flatMap(node -> node.isSubProcess()
+                        ? throwEvents(scope.file().scopeOf(node.element()))
+                        : Stream.of(node).filter(event -> event.isThrowing() && hasPropagatingTrigger(event)));
     }
 
-    private static boolean hasPropagatingTrigger(Element event) {
-        return BpmnDom.children(event).anyMatch(kind -> PROPAGATING_TRIGGERS.contains(kind.getLocalName()));
+    private static boolean hasPropagatingTrigger(BpmnNode event) {
+        return event.hasTrigger("error") || event.hasTrigger("escalation") || event.hasTrigger("cancel");
     }
 
-    private Stream<Element> children(Element scope) {
-        List<Element> all = BpmnDom.children(scope).toList();
-        budget.spend(all.size());
-        return all.stream();
+    private Stream<BpmnNode> children(BpmnScope scope) {
+        budget.spend(scope.nodes().size());
+        return scope.nodes().stream();
     }
 
-    /** Returns the scope that a step contains or calls; {@code null} if there is none in these files. */
-    private Element innerScope(Element step) {
-        if (BpmnDom.is(step, "callActivity")) {
-            return processes.get(step.getAttribute("calledElement"));
+    /** Returns the scope that a step contains or calls; empty if there is none in these files. */
+    private Optional<BpmnScope> innerScope(BpmnNode step) {
+        if (step.is("callActivity")) {
+            return Optional.ofNullable(processes.get(step.attribute("calledElement")));
         }
-        return BpmnDom.is(step, "subProcess") || BpmnDom.is(step, "transaction") ? step : null;
+        return step.isSubProcess() ? Optional.of(step.scope().file().scopeOf(step.element())) : Optional.empty();
     }
 
     /** Such an end event continues at its catch event, which has its own edge. */
-    private static boolean isThrowingEnd(Element end) {
-        return BpmnDom.is(end, "endEvent")
-                && !BpmnDom.is((Element) end.getParentNode(), "process")
-                && BpmnDom.children(end)
-                        .anyMatch(kind ->
-                                BpmnDom.is(kind, "errorEventDefinition") || BpmnDom.is(kind, "cancelEventDefinition"));
+    private static boolean isThrowingEnd(BpmnNode end) {
+        return end.is("endEvent")
+                && end.scope().owner().isPresent()
+                && (end.hasTrigger("error") || end.hasTrigger("cancel"));
     }
 
-    private static boolean isInterrupting(Element event) {
-        return !event.getAttribute("cancelActivity").equals("false")
-                && !event.getAttribute("isInterrupting").equals("false")
-                && BpmnDom.children(event).noneMatch(kind -> BpmnDom.is(kind, "compensateEventDefinition"));
-    }
-
-    private static String linkName(Element event) {
-        return BpmnDom.children(event)
-                .filter(kind -> BpmnDom.is(kind, "linkEventDefinition"))
-                .map(kind -> kind.getAttribute("name"))
-                .findFirst()
-                .orElse("");
-    }
-
-    private List<Element> starts(Element scope) {
-        return children(scope).filter(node -> BpmnDom.is(node, "startEvent")).toList();
+    private static boolean isInterrupting(BpmnNode event) {
+        return event.isInterrupting() && !event.hasTrigger("compensate");
     }
 }

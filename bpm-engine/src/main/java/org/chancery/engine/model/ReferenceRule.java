@@ -8,8 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.model.dom.BpmnDom;
-import org.chancery.engine.model.lint.BpmnLinter;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /**
@@ -23,8 +22,7 @@ final class ReferenceRule implements ModelRule {
     public Stream<Finding> check(ParsedDeployment files) {
         Set<String> decisions = ids(files.decisions().stream(), "decision");
         Set<String> processes = files.processes().stream()
-                .flatMap(file -> BpmnDom.children(file.root()))
-                .filter(element -> BpmnDom.is(element, "process") && BpmnLinter.isExecutable(element))
+                .flatMap(file -> file.graph().executableProcesses())
                 .map(element -> element.getAttribute("id"))
                 .collect(Collectors.toSet());
         return Stream.concat(
@@ -47,7 +45,7 @@ final class ReferenceRule implements ModelRule {
                                                 file,
                                                 element,
                                                 "form",
-                                                FormReference.of(element),
+                                                BpmnDom.formKey(element),
                                                 files.forms().keySet()),
                                         findMissing(
                                                 file,

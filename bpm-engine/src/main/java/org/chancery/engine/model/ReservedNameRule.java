@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /**

@@ -12,8 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.model.dom.BpmnDom;
-import org.chancery.engine.model.lint.BpmnLinter;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /**
@@ -33,7 +32,7 @@ final class StartMessageRule implements ModelRule {
     @Override
     public Stream<Finding> check(ParsedDeployment files) {
         Set<String> replaced = files.processes().stream()
-                .flatMap(StartMessageRule::processes)
+                .flatMap(file -> file.graph().executableProcesses())
                 .map(process -> process.getAttribute("id"))
                 .collect(Collectors.toSet());
         Map<String, String> owners = new HashMap<>();
@@ -56,20 +55,14 @@ final class StartMessageRule implements ModelRule {
         return findings.stream();
     }
 
-    private static Stream<Element> processes(ModelFile file) {
-        return BpmnDom.children(file.root())
-                .filter(element -> BpmnDom.is(element, "process") && BpmnLinter.isExecutable(element));
-    }
-
     private static Stream<Start> starts(ModelFile file) {
         Map<String, String> names = new HashMap<>();
         BpmnDom.children(file.root())
                 .filter(element -> BpmnDom.is(element, "message")
                         && !element.getAttribute("name").isEmpty())
                 .forEach(element -> names.put(element.getAttribute("id"), element.getAttribute("name")));
-        return processes(file)
-                .flatMap(process -> BpmnDom.children(process)
-                        .filter(element -> BpmnDom.is(element, "startEvent"))
+        return file.graph().executableProcesses()
+                .flatMap(process -> BpmnDom.children(process, "startEvent")
                         .flatMap(event -> BpmnDom.children(event)
                                 .flatMap(definition ->
                                         Stream.ofNullable(names.get(definition.getAttribute("messageRef"))))

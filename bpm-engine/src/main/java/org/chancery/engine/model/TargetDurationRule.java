@@ -5,7 +5,7 @@ import static org.chancery.engine.model.ModelRule.finding;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 
 /** Requires a target duration to be valid and set on a step; elsewhere it would be ignored. */
 final class TargetDurationRule implements ModelRule {

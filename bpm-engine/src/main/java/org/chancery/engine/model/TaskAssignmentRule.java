@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /** Requires every user task to have a form and to be assigned to one department or the applicant. */
@@ -59,7 +59,7 @@ final class TaskAssignmentRule implements ModelRule {
     }
 
     private static Stream<Finding> checkForm(ModelFile file, Element task) {
-        return FormReference.of(task).isEmpty()
+        return BpmnDom.formKey(task).isEmpty()
                 ? Stream.of(finding(file, task, "model.no-form", Map.of()))
                 : Stream.empty();
     }

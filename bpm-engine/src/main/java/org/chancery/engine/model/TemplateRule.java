@@ -1,7 +1,6 @@
 package org.chancery.engine.model;
 
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +14,7 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaPolicy.Days;
 import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /**
@@ -60,15 +59,6 @@ final class TemplateRule implements ModelRule {
         } catch (InvalidPropertyException invalid) {
             return Optional.of(invalid.getMessage());
         }
-    }
-
-    /** Returns the templates by task id, omitting misconfigured ones. */
-    static Map<String, TemplateHandler> parseAll(Element process) {
-        Map<String, TemplateHandler> templates = new HashMap<>();
-        BpmnDom.walk(process)
-                .forEach(element ->
-                        tryParse(element).ifPresent(template -> templates.put(element.getAttribute("id"), template)));
-        return templates;
     }
 
     /** Returns the task's template; empty if it has none or is misconfigured, which is reported as a finding. */

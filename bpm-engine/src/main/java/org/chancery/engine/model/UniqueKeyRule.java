@@ -9,8 +9,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.model.dom.BpmnDom;
-import org.chancery.engine.model.lint.BpmnLinter;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /** Requires process and decision keys to be unique in a deployment. The engine detects this only while deploying. */
@@ -21,7 +20,7 @@ final class UniqueKeyRule implements ModelRule {
         return Stream.of(
                         findDuplicates(
                                 files.processes(),
-                                element -> BpmnDom.is(element, "process") && BpmnLinter.isExecutable(element)),
+                                element -> BpmnDom.is(element, "process") && BpmnDom.isExecutable(element)),
                         findDuplicates(files.decisions(), UniqueKeyRule::isDecision),
                         findDuplicates(files.decisions(), UniqueKeyRule::isGraph))
                 .flatMap(List::stream);

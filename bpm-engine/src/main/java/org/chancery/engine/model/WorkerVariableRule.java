@@ -8,7 +8,7 @@ import org.chancery.engine.CityCaseService;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.PublicFacts;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /**

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /** The layout of a file's elements (BPMN DI, DMN DI). */
@@ -21,7 +22,7 @@ final class DiagramLayout {
     /** Returns whether an element is purely layout and contains nothing that the engine might read. */
     static boolean isLayout(Element element) {
         return NAMESPACE.matcher(String.valueOf(element.getNamespaceURI())).matches()
-                && ModelXmlCanonicalizer.selfAndDescendants(element)
+                && BpmnDom.walk(element)
                         .noneMatch(inner -> ModelXmlCanonicalizer.isStandard(inner)
                                 || ModelXmlCanonicalizer.tag(inner).matches("(camunda|operaton):.*"));
     }
@@ -38,7 +39,7 @@ final class DiagramLayout {
         if (!attributes.isEmpty()) {
             layoutById.computeIfAbsent(elementId, any -> new StringBuilder()).append(attributes);
         }
-        ModelXmlCanonicalizer.children(element).forEach(child -> add(child, elementId));
+        BpmnDom.children(element).forEach(child -> add(child, elementId));
     }
 
     /** Reports, as one change, how many of these elements have a different layout. */

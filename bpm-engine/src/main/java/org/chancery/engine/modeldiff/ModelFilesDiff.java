@@ -1,11 +1,10 @@
 package org.chancery.engine.modeldiff;
 
+import static org.chancery.engine.ModelXmlParser.tryParse;
 import static org.chancery.engine.modeldiff.ModelChangeReporter.BREAKS;
 import static org.chancery.engine.modeldiff.ModelChangeReporter.OUTCOMES;
 import static org.chancery.engine.modeldiff.ModelChangeReporter.cosmeticIf;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -20,9 +19,8 @@ import java.util.stream.Collectors;
 import org.chancery.engine.ModelDiffService.Change;
 import org.chancery.engine.ModelDiffService.Severity;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.ModelXmlParser;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
-import org.xml.sax.SAXException;
 
 /** Matches the files of two revisions and compares each pair according to its type. */
 public final class ModelFilesDiff {
@@ -103,7 +101,7 @@ public final class ModelFilesDiff {
         String empty = switch (suffix(file)) {
             case ".form" -> "{}";
             case ".properties" -> "";
-            default -> parseXml(text).map(ModelFilesDiff::emptyDefinitions).orElse("");
+            default -> tryParse(text).map(ModelFilesDiff::emptyDefinitions).orElse("");
         };
         compare(newReporter(file, file), empty, text);
     }
@@ -122,8 +120,8 @@ public final class ModelFilesDiff {
         String text = files.texts().get(name);
         Optional<String> key = switch (suffix(name)) {
             case ".bpmn", ".dmn" ->
-                parseXml(text).stream()
-                        .flatMap(root -> ModelXmlCanonicalizer.children(root).stream())
+                tryParse(text).stream()
+                        .flatMap(root -> BpmnDom.children(root))
                         .filter(child -> List.of("process", "decision").contains(ModelXmlCanonicalizer.tag(child)))
                         .map(child -> child.getAttribute("id"))
                         .findFirst();
@@ -148,11 +146,11 @@ public final class ModelFilesDiff {
         switch (suffix(reporter.file())) {
             case ".bpmn" ->
                 pair.parseAndCompare(
-                        text -> parseXml(text).map(BpmnDiffModel::new),
+                        text -> tryParse(text).map(BpmnDiffModel::new),
                         (oldModel, newModel) -> new BpmnDiff(oldModel, newModel, reporter).report());
             case ".dmn" ->
                 pair.parseAndCompare(
-                        text -> parseXml(text).map(XmlDiffModel::new),
+                        text -> tryParse(text).map(XmlDiffModel::new),
                         (oldModel, newModel) -> new DmnDiff(oldModel, newModel, reporter).report());
             case ".form" ->
                 pair.parseAndCompare(
@@ -187,7 +185,7 @@ public final class ModelFilesDiff {
         if (formUsers == null) {
             formUsers = new HashMap<>();
             after.filterBySuffix(".bpmn").values().stream()
-                    .flatMap(text -> parseXml(text).stream())
+                    .flatMap(text -> tryParse(text).stream())
                     .flatMap(root -> new XmlDiffModel(root).parts.stream())
                     .filter(step -> step.has("@camunda:formRef"))
                     .forEach(step -> formUsers.putIfAbsent(step.get("@camunda:formRef"), step));
@@ -205,14 +203,6 @@ public final class ModelFilesDiff {
                 omitted.merge(change.severity(), 1, Integer::sum);
             }
         });
-    }
-
-    private static Optional<Element> parseXml(String text) {
-        try {
-            return Optional.of(ModelXmlParser.parse(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (SAXException | IOException unreadable) {
-            return Optional.empty();
-        }
     }
 
     private static String suffix(String name) {

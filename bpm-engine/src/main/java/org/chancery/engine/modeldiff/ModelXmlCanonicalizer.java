@@ -1,6 +1,5 @@
 package org.chancery.engine.modeldiff;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,18 +11,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.XMLConstants;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
-import org.w3c.dom.NamedNodeMap;
 import org.w3c.dom.Node;
-import org.w3c.dom.Text;
 
 /**
  * Canonicalises BPMN and DMN, ignoring namespace prefixes, attribute order, indentation, explicit default values and
  * modelling tool metadata.
  */
 final class ModelXmlCanonicalizer {
-
-    private static final String BPMN = "http://www.omg.org/spec/BPMN/20100524/MODEL";
     private static final Pattern DMN = Pattern.compile("https?://www\\.omg\\.org/spec/DMN/\\d{8}/(MODEL/|dmn\\.xsd)");
 
     /** Engine namespaces, followed by {@code bpmn} or {@code dmn}. Only the one matching the file type is read. */
@@ -96,7 +92,7 @@ final class ModelXmlCanonicalizer {
     /** Qualifies a name. Only the root element's namespace counts as standard. */
     private static String qualifiedName(Element element, String namespace, String name) {
         boolean standard = rootNamespace(element).equals(namespace)
-                && (namespace.equals(BPMN) || DMN.matcher(namespace).matches());
+                && (namespace.equals(BpmnDom.MODEL) || DMN.matcher(namespace).matches());
         return standard ? name : prefix(element, namespace) + name;
     }
 
@@ -105,7 +101,7 @@ final class ModelXmlCanonicalizer {
     }
 
     private static String fileType(Element element) {
-        return rootNamespace(element).equals(BPMN) ? "bpmn" : "dmn";
+        return rootNamespace(element).equals(BpmnDom.MODEL) ? "bpmn" : "dmn";
     }
 
     private static String prefix(Element element, String namespace) {
@@ -142,9 +138,7 @@ final class ModelXmlCanonicalizer {
 
     static SortedMap<String, String> rawAttributes(Element element) {
         SortedMap<String, String> attributes = new TreeMap<>();
-        NamedNodeMap all = element.getAttributes();
-        for (int i = 0; i < all.getLength(); i++) {
-            Node item = all.item(i);
+        for (Node item : BpmnDom.attributes(element).toList()) {
             String namespace = item.getNamespaceURI();
             if (!XMLConstants.XMLNS_ATTRIBUTE_NS_URI.equals(namespace)) {
                 String prefix = namespace == null ? "" : prefix(element, namespace);
@@ -163,42 +157,16 @@ final class ModelXmlCanonicalizer {
 
     /** Returns the element's own text, excluding that of its children. */
     static String text(Element element) {
-        StringBuilder text = new StringBuilder();
-        for (Node node = element.getFirstChild(); node != null; node = node.getNextSibling()) {
-            if (node instanceof Text part) {
-                text.append(part.getData());
-            }
-        }
-        return UNTRIMMED.contains(tag(element))
-                ? text.toString()
-                : text.toString().trim();
-    }
-
-    static List<Element> children(Element element) {
-        List<Element> children = new ArrayList<>();
-        for (Node node = element.getFirstChild(); node != null; node = node.getNextSibling()) {
-            if (node instanceof Element child) {
-                children.add(child);
-            }
-        }
-        return children;
-    }
-
-    /** Returns the element and all its descendants. */
-    static Stream<Element> selfAndDescendants(Element element) {
-        List<Element> all = new ArrayList<>(List.of(element));
-        for (int i = 0; i < all.size(); i++) {
-            all.addAll(children(all.get(i)));
-        }
-        return all.stream();
+        String text = BpmnDom.ownText(element);
+        return UNTRIMMED.contains(tag(element)) ? text : text.trim();
     }
 
     /** Returns the child elements that carry meaning. */
     List<Element> significantChildren(Element element) {
-        return children(element).stream()
+        return BpmnDom.children(element)
                 .filter(child -> !IGNORED_IF_EMPTY.contains(tag(child))
                         || !text(child).isEmpty()
-                        || !children(child).isEmpty()
+                        || BpmnDom.children(child).findAny().isPresent()
                         || !attributes(child).isEmpty())
                 .toList();
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /**
@@ -88,9 +89,9 @@ final class XmlDiffModel {
     XmlDiffModel(Element root) {
         canonicalizer = new ModelXmlCanonicalizer(Stream.concat(
                 Stream.of(root),
-                ModelXmlCanonicalizer.children(root).stream()
+                BpmnDom.children(root)
                         .filter(child -> !DiagramLayout.isLayout(child))
-                        .flatMap(ModelXmlCanonicalizer::selfAndDescendants)));
+                        .flatMap(BpmnDom::walk)));
         ModelPart file = new ModelPart("", ModelXmlCanonicalizer.tag(root), null);
         file.add("xmlns", ModelProperty.of("standard", String.valueOf(root.getNamespaceURI()), false));
         parts.add(file);
@@ -146,7 +147,7 @@ final class XmlDiffModel {
 
     /** Returns whether the element contains only text. */
     private static boolean isTextOnly(Element element) {
-        return ModelXmlCanonicalizer.children(element).isEmpty()
+        return BpmnDom.children(element).findAny().isEmpty()
                 && Set.of("id", "textFormat")
                         .containsAll(
                                 ModelXmlCanonicalizer.rawAttributes(element).keySet());

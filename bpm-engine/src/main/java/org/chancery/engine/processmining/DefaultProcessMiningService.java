@@ -99,7 +99,7 @@ public record DefaultProcessMiningService(
                 ? cache.computeIfAbsent(
                         model,
                         hash -> MiningModel.of(
-                                models, service, definitions.get(hash).getFirst()))
+                                models.files().process(definitions.get(hash).getFirst())))
                 : MiningModel.NONE;
     }
 

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.CaseHistory.Kind;
 import org.chancery.engine.CaseHistory.Step;
-import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.ModelStep;
 import org.chancery.engine.model.ProcessMetadata;
 
@@ -19,10 +18,9 @@ record MiningModel(Map<String, Step> steps, Map<String, String> targets) {
 
     static final MiningModel NONE = new MiningModel(Map.of(), Map.of());
 
-    static MiningModel of(DefaultModelService models, String service, String definition) {
-        ProcessMetadata process = models.files().process(definition);
+    static MiningModel of(ProcessMetadata process) {
         MiningModel model = new MiningModel(new HashMap<>(), new HashMap<>());
-        for (ModelStep step : ModelStep.of(models.diagram(definition), service)) {
+        for (ModelStep step : process.activitiesAndEvents().toList()) {
             Set<String> groups = process.taskGroups().getOrDefault(step.id(), Set.of());
             model.steps.put(
                     step.id(),
@@ -38,7 +36,7 @@ record MiningModel(Map<String, Step> steps, Map<String, String> targets) {
     }
 
     private static Kind kind(ModelStep step) {
-        return switch (step.kind()) {
+        return switch (step.tag()) {
             case "userTask" -> Kind.TASK;
             case "subProcess", "transaction" -> Kind.SUBPROCESS;
             default -> step.isActivity() ? Kind.AUTOMATIC : Kind.EVENT;

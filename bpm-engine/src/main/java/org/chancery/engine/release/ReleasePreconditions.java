@@ -30,7 +30,7 @@ import org.chancery.engine.draft.DraftRepository;
 import org.chancery.engine.draft.DraftRevisionRepository;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.DeploymentHistory;
-import org.chancery.engine.model.ProcessStructure;
+import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.release.ReleaseRepository.StoredRelease;
 import org.chancery.engine.shard.ShardContext;
 
@@ -162,8 +162,8 @@ record ReleasePreconditions(
                 .orElse(List.of());
     }
 
-    private static ProcessStructure structureOf(ModelFiles files, String service) {
-        return ProcessStructure.of(files, service)
+    private static ProcessMetadata structureOf(ModelFiles files, String service) {
+        return ProcessMetadata.of(files, service)
                 .orElseThrow(() -> new NotPermitted("enactment.no-process", Map.of()));
     }
 

@@ -1,8 +1,6 @@
 package org.chancery.engine.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -12,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.chancery.engine.ModelFiles;
@@ -21,17 +18,14 @@ import org.chancery.engine.ScenarioService.Coverage;
 import org.chancery.engine.ScenarioService.Part;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnNode;
 import org.chancery.engine.sandbox.SandboxEngine;
 import org.chancery.ledger.Leaf;
 import org.w3c.dom.Element;
-import org.w3c.dom.Node;
-import org.xml.sax.SAXException;
 
 /** Computes which elements, flows and rules of a set of files the records of a ledger cover. */
 final class ScenarioCoverageAnalyzer {
-
-    private static final Pattern ELEMENT =
-            Pattern.compile("\\w+(Event|Task|Gateway|SubProcess)|task|subProcess|callActivity|transaction");
     private static final Set<String> REACHING = Set.of("started", "passed", "completed", "taken");
 
     /** Keyed by file hash and id, as in records. */
@@ -45,11 +39,7 @@ final class ScenarioCoverageAnalyzer {
     }
 
     private void index(String file, String text) {
-        try {
-            index(file, ModelFiles.hash(text), ModelXmlParser.parse(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (SAXException | IOException unreadable) {
-            return; // the deployment reports the error
-        }
+        ModelXmlParser.tryParse(text).ifPresent(root -> index(file, ModelFiles.hash(text), root));
     }
 
     private void index(String file, String hash, Element element) {
@@ -60,21 +50,19 @@ final class ScenarioCoverageAnalyzer {
             }
             processes.add(id);
         }
-        kind(element.getLocalName()).ifPresent(kind -> parts.put(List.of(hash, id), new Part(file, kind, id)));
-        for (Node child = element.getFirstChild(); child != null; child = child.getNextSibling()) {
-            if (child instanceof Element inner && !inner.getLocalName().equals("extensionElements")) {
-                index(file, hash, inner);
-            }
-        }
+        kind(element).ifPresent(kind -> parts.put(List.of(hash, id), new Part(file, kind, id)));
+        BpmnDom.children(element)
+                .filter(child -> !child.getLocalName().equals("extensionElements"))
+                .forEach(child -> index(file, hash, child));
     }
 
-    private static Optional<Part.Kind> kind(String tag) {
-        return switch (tag) {
+    private static Optional<Part.Kind> kind(Element element) {
+        return switch (element.getLocalName()) {
             case "rule" -> Optional.of(Part.Kind.RULE);
             case "sequenceFlow" -> Optional.of(Part.Kind.FLOW);
             default ->
                 Optional.of(Part.Kind.ELEMENT)
-                        .filter(element -> ELEMENT.matcher(tag).matches());
+                        .filter(kind -> BpmnNode.isFlowNode(element));
         };
     }
 

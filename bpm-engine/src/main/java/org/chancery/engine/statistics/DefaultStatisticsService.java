@@ -2,13 +2,13 @@ package org.chancery.engine.statistics;
 
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.StatisticsService;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
 
@@ -33,14 +33,14 @@ public final class DefaultStatisticsService implements StatisticsService {
                 connection, "select ID_ from ACT_RE_PROCDEF where KEY_ = ?", row -> row.getString(1), process));
         return StatisticsMerger.mergeSteps(definitions.stream()
                 .filter(definition -> models.files().modelHash(definition).equals(sha256))
-                .flatMap(definition -> steps(scope, process, definition, ended)));
+                .flatMap(definition -> steps(scope, definition, ended)));
     }
 
     /** Uses one transaction per step, so that no connection is held for long. */
-    private Stream<Step> steps(StatisticsScope scope, String process, String definition, Period ended) {
-        Map<String, Set<String>> groups = models.files().process(definition).taskGroups();
-        List<ModelStep> steps = ModelStep.of(models.diagram(definition), process).stream()
-                .filter(step -> scope.includesStep(groups.getOrDefault(step.id(), Set.of())))
+    private Stream<Step> steps(StatisticsScope scope, String definition, Period ended) {
+        ProcessMetadata process = models.files().process(definition);
+        List<ModelStep> steps = process.activitiesAndEvents()
+                .filter(step -> scope.includesStep(process.taskGroups().getOrDefault(step.id(), Set.of())))
                 .toList();
         StepStatisticsQuery counts = transactions.run(
                 connection -> new StepStatisticsQuery(connection, definition, steps, scope, clock.instant()));

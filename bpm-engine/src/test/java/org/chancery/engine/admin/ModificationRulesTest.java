@@ -1,5 +1,6 @@
 package org.chancery.engine.admin;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.LinkedHashMap;
@@ -8,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.model.ModelStep.Kind;
 import org.chancery.engine.model.ProcessMetadata.Flow;
-import org.chancery.engine.model.ProcessOutline.Kind;
-import org.chancery.engine.model.ProcessOutline.Step;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,16 +32,21 @@ class ModificationRulesTest {
     }
 
     private static StepGraph stepGraph() {
-        Map<String, Step> steps = new LinkedHashMap<>();
+        Map<String, ModelStep> steps = new LinkedHashMap<>();
         words(STEPS).stream()
                 .map(step -> step.split(":"))
-                .forEach(step -> steps.put(step[0], new Step(step[0], "", Kind.valueOf(step[1]), "p", "", false)));
+                .forEach(step -> steps.put(step[0], step(step[0], Kind.valueOf(step[1]))));
         return new StepGraph(
                 steps,
                 Stream.of(FLOWS.split(" "))
                         .map(flow -> new Flow(flow, flow.split(">")[0], flow.split(">")[1]))
                         .toList());
     }
+
+    private static ModelStep step(String id, Kind kind) {
+        return new ModelStep(id, "", "", kind, "p", "", false, Optional.empty(), Optional.empty());
+    }
+
 
     /** Every step is marked as visited, to show that this alone permits no move. */
     @ParameterizedTest(name = "at {0}: cancel {1}, begin {2}: {3}")
@@ -74,7 +80,7 @@ class ModificationRulesTest {
             """)
     void validatesModification(String tokens, String cancel, String begin, String expected) {
         StepGraph graph = stepGraph();
-        Set<String> everywhere = Set.copyOf(graph.steps().stream().map(Step::id).toList());
+        Set<String> everywhere = Set.copyOf(graph.steps().stream().map(ModelStep::id).toList());
         String answer = "allowed";
         try {
             new ModificationRules(graph, words(tokens), everywhere, Set.of()).check(words(cancel), words(begin));

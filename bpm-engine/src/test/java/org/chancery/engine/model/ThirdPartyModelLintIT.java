@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ThirdPartyModels;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.chancery.engine.model.lint.BpmnLinter;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
@@ -76,7 +76,7 @@ class ThirdPartyModelLintIT {
         BpmnLinter lint;
         try {
             lint = new BpmnLinter(
-                    name, ModelFile.read(name, toCamundaNamespace(content)).root());
+                    name, ModelFile.read(name, toCamundaNamespace(content)).graph());
         } catch (ModelFile.UnreadableModelException e) {
             return "no XML that is read";
         }

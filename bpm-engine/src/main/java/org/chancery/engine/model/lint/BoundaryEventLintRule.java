@@ -1,6 +1,8 @@
 package org.chancery.engine.model.lint;
 
 import java.util.Optional;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 
 /** Checks that a boundary event is attached to an activity in its own scope (§10.5.4). */
 final class BoundaryEventLintRule {

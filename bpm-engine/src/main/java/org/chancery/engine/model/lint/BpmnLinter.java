@@ -3,7 +3,8 @@ package org.chancery.engine.model.lint;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.w3c.dom.Element;
+import org.chancery.engine.model.graph.BpmnDefinitions;
+import org.chancery.engine.model.graph.BpmnScope;
 
 /** Applies all lint rules to one BPMN file. Needs no engine. Thread-safe. */
 public final class BpmnLinter {
@@ -37,21 +38,12 @@ public final class BpmnLinter {
 
     private final List<Finding> findings;
 
-    /**
-     * @param name the file name
-     * @param root the document element; its depth must be bounded, because traversal is recursive
-     */
-    public BpmnLinter(String name, Element root) {
-        BpmnDefinitions file = new BpmnDefinitions(root);
+    /** @param name the file name */
+    public BpmnLinter(String name, BpmnDefinitions file) {
         LintReport report = new LintReport(name, file);
         FILE_RULES.forEach(rule -> rule.accept(file, report));
         file.scopes().forEach(scope -> SCOPE_RULES.forEach(rule -> rule.accept(scope, report)));
         findings = report.findings();
-    }
-
-    /** Returns whether the engine treats this {@code <process>} as executable. */
-    public static boolean isExecutable(Element process) {
-        return "true".equals(process.getAttribute("isExecutable").strip());
     }
 
     public List<Finding> errors() {

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 
 /** Checks that each trigger has one catch event (§10.5.1, §10.5.6). With two, the engine fires one or neither. */
 final class CatchEventLintRule {

@@ -4,6 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 import org.w3c.dom.Element;
 
 /** Checks compensation handlers and the events that trigger them (§10.7). */

@@ -1,6 +1,8 @@
 package org.chancery.engine.model.lint;
 
 import java.util.Optional;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 
 /** Checks for missing and forbidden incoming and outgoing flows (§10.3, §10.5.2 to §10.5.4). */
 final class ConnectivityLintRule {

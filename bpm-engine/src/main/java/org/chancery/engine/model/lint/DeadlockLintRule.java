@@ -3,6 +3,11 @@ package org.chancery.engine.model.lint;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.model.graph.BpmnFlow;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
+import org.chancery.engine.model.graph.GraphSearch;
 
 /**
  * Reports parallel joins that can never receive a token on every incoming flow (§13.4.1). Deadlocks that depend on case
@@ -19,11 +24,10 @@ final class DeadlockLintRule {
         if (!scope.has("startEvent")) {
             return; // every node without an incoming flow gets a token
         }
-        TokenFlowGraph graph = new TokenFlowGraph(scope);
-        Set<BpmnNode> forked = graph.reachableFrom(scope.nodes().stream()
-                .filter(DeadlockLintRule::isFork)
-                .flatMap(fork -> graph.successors(fork).stream()));
-        Set<BpmnNode> repeated = graph.reachableFrom(scope.nodes().stream().filter(DeadlockLintRule::mayRepeat));
+        Stream<BpmnNode> forks = scope.nodes().stream().filter(DeadlockLintRule::isFork);
+        Set<BpmnNode> forked = GraphSearch.reachable(forks.flatMap(BpmnNode::successors), BpmnNode::successors);
+        Set<BpmnNode> repeated =
+                GraphSearch.reachable(scope.nodes().stream().filter(DeadlockLintRule::mayRepeat), BpmnNode::successors);
         scope.nodesOfKind("parallelGateway")
                 .filter(join -> join.incoming().size() > 1)
                 .filter(join -> !forked.contains(join) || joinsExclusiveBranches(join, repeated))
@@ -32,12 +36,8 @@ final class DeadlockLintRule {
 
     /** Returns whether the node can split a token. */
     private static boolean isFork(BpmnNode node) {
-        return node.outgoing().size() > 1 && !isExclusive(node)
+        return node.outgoing().size() > 1 && !node.isExclusive()
                 || node.boundaryEvents().stream().anyMatch(event -> !event.isInterrupting());
-    }
-
-    private static boolean isExclusive(BpmnNode node) {
-        return node.is("exclusiveGateway") || node.is("eventBasedGateway");
     }
 
     /** Returns whether the node can emit more than one token per instance of its scope. */
@@ -54,7 +54,7 @@ final class DeadlockLintRule {
             BpmnFlow flow = incoming;
             for (int steps = 0; steps < MAX_BACKTRACK && flow.source().isPresent(); steps++) {
                 BpmnNode source = flow.source().get();
-                if (isExclusive(source) && !repeated.contains(source)) {
+                if (source.isExclusive() && !repeated.contains(source)) {
                     BpmnFlow other = taken.putIfAbsent(source, flow);
                     if (other != null && !other.equals(flow)) {
                         return true;

@@ -1,6 +1,8 @@
 package org.chancery.engine.model.lint;
 
 import java.util.Set;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 
 /** Checks the targets of event-based gateways (§10.6.6). */
 final class EventGatewayLintRule {

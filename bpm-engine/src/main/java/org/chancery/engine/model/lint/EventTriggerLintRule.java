@@ -2,7 +2,9 @@ package org.chancery.engine.model.lint;
 
 import java.util.List;
 import java.util.Set;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 import org.w3c.dom.Element;
 
 /** Checks the allowed triggers and required attributes of each event (§10.5.2 to §10.5.5, tables 10.84 to 10.90). */
@@ -93,8 +95,7 @@ final class EventTriggerLintRule {
                 }
             }
             case "conditional" ->
-                BpmnDom.children(definition)
-                        .filter(at -> BpmnDom.is(at, "condition"))
+                BpmnDom.children(definition, "condition")
                         .findFirst()
                         .ifPresentOrElse(
                                 condition -> ExpressionSyntaxCheck.checkCondition(condition, report),

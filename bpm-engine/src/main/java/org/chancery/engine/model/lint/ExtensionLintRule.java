@@ -3,7 +3,9 @@ package org.chancery.engine.model.lint;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 import org.w3c.dom.Element;
 
 /** Checks Operaton's extensions, and the standard attributes that it misinterprets. */
@@ -67,8 +69,7 @@ final class ExtensionLintRule {
                 .anyMatch(element -> BpmnDom.isExtension(element, "outputParameter"));
         boolean noMappingsAllowed =
                 node.isGateway() || node.is("startEvent") || node.is("boundaryEvent") || node.isEventSubProcess();
-        boolean noOutputsAllowed = node.is("endEvent")
-                || node.children("multiInstanceLoopCharacteristics").findAny().isPresent();
+        boolean noOutputsAllowed = node.is("endEvent") || node.isMultiInstance();
         if (!mappings.isEmpty() && noMappingsAllowed || outputs && noOutputsAllowed) {
             report.add(node, "unrunnable.parameters");
         }

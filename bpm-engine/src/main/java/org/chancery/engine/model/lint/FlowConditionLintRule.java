@@ -1,5 +1,9 @@
 package org.chancery.engine.model.lint;
 
+import org.chancery.engine.model.graph.BpmnFlow;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
+
 /** Checks the use of conditions and default flows (§8.4.13, §10.6.2). */
 final class FlowConditionLintRule {
 

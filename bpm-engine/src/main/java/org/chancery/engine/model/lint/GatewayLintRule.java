@@ -1,5 +1,8 @@
 package org.chancery.engine.model.lint;
 
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
+
 /** Checks that a gateway splits or joins according to its direction (§8.4.9, §10.6.1). */
 final class GatewayLintRule {
 

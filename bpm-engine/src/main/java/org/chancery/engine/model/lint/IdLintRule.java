@@ -2,7 +2,9 @@ package org.chancery.engine.model.lint;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDefinitions;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnNode;
 import org.w3c.dom.Element;
 
 /** Checks that ids are unique (§8.3.1) and that every step has one, since records identify steps by id. */

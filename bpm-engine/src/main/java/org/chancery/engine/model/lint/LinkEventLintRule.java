@@ -1,12 +1,14 @@
 package org.chancery.engine.model.lint;
 
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDefinitions;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 import org.w3c.dom.Element;
 
 /** Checks that a link throw event has one matching catch event in the same scope (§10.5.4, §10.5.5). */
@@ -15,21 +17,21 @@ final class LinkEventLintRule {
     private LinkEventLintRule() {}
 
     static void check(BpmnScope scope, LintReport report) {
-        Map<String, BpmnNode> catchEvents = catchEventsByName(scope);
+        Map<String, BpmnNode> catchEvents = scope.linkTargets();
         Set<BpmnNode> used = new HashSet<>();
         scope.nodesOfKind("intermediateThrowEvent")
-                .forEach(event -> name(event).ifPresent(name -> {
+                .forEach(event -> event.linkName().ifPresent(name -> {
                     Optional<BpmnNode> catchEvent =
-                            explicitTarget(event).or(() -> Optional.ofNullable(catchEvents.get(name)));
+                            explicitTarget(event).or(event::linkTarget);
                     catchEvent.ifPresent(used::add);
                     if (catchEvent.isEmpty()) {
                         report.add(event.element(), "bpmn.link-nowhere", name);
-                    } else if (!name(catchEvent.get()).orElseThrow().equals(name)) {
+                    } else if (!catchEvent.get().linkName().orElseThrow().equals(name)) {
                         report.add(event.element(), "unrunnable.link-by-name", name);
                     }
                 }));
         scope.nodesOfKind("intermediateCatchEvent")
-                .forEach(event -> name(event).ifPresent(name -> {
+                .forEach(event -> event.linkName().ifPresent(name -> {
                     if (catchEvents.get(name) != event) {
                         report.add(event.element(), "bpmn.link-twice", name);
                     } else if (!used.contains(event)) {
@@ -56,23 +58,11 @@ final class LinkEventLintRule {
     static void checkAcrossScopes(BpmnDefinitions file, LintReport report) {
         Set<String> seen = new HashSet<>();
         for (BpmnScope scope : file.scopes()) {
-            catchEventsByName(scope).forEach((name, event) -> {
+            scope.linkTargets().forEach((name, event) -> {
                 if (!file.isDocumentationOnly(event.element()) && !seen.add(name)) {
                     report.add(event.element(), "unrunnable.link-name", name);
                 }
             });
         }
-    }
-
-    /** Returns the first link catch event for each name. */
-    static Map<String, BpmnNode> catchEventsByName(BpmnScope scope) {
-        Map<String, BpmnNode> catchEvents = new LinkedHashMap<>();
-        scope.nodesOfKind("intermediateCatchEvent")
-                .forEach(event -> name(event).ifPresent(name -> catchEvents.putIfAbsent(name, event)));
-        return catchEvents;
-    }
-
-    static Optional<String> name(BpmnNode event) {
-        return event.definition("link").map(link -> link.getAttribute("name"));
     }
 }

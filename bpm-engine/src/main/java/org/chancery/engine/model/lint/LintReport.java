@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.model.graph.BpmnDefinitions;
+import org.chancery.engine.model.graph.BpmnNode;
 import org.w3c.dom.Element;
 
 /** Collects the distinct findings of one file, each at an element that an analyst can select in the diagram. */

@@ -3,7 +3,9 @@ package org.chancery.engine.model.lint;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 import org.w3c.dom.Element;
 
 /** Checks that a repeated activity specifies its number of instances (§10.3.8). */
@@ -48,8 +50,7 @@ final class LoopLintRule {
     }
 
     private static Optional<String> text(Element loop, String name) {
-        return BpmnDom.children(loop)
-                .filter(at -> BpmnDom.is(at, name))
+        return BpmnDom.children(loop, name)
                 .map(at -> at.getTextContent().strip())
                 .findFirst();
     }

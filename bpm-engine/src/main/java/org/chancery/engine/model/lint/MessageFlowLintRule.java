@@ -1,7 +1,8 @@
 package org.chancery.engine.model.lint;
 
 import java.util.Optional;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDefinitions;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /** Checks that a message flow connects a valid sender and receiver in different pools (§7.6.2, §9.4). */

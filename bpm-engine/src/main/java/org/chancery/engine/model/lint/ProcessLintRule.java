@@ -1,7 +1,9 @@
 package org.chancery.engine.model.lint;
 
 import java.util.Set;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDefinitions;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnScope;
 
 /** Checks that a file has executable processes (§10.1). The engine silently ignores all others. */
 final class ProcessLintRule {
@@ -15,11 +17,10 @@ final class ProcessLintRule {
             report.add(file.root(), "unrunnable.no-process");
         }
         file.processes()
-                .filter(process -> !BpmnLinter.isExecutable(process))
+                .filter(process -> !BpmnDom.isExecutable(process))
                 .forEach(process -> report.add(
                         process, file.hasExecutableProcess() ? "advice.only-drawn" : "unrunnable.not-executable"));
-        BpmnDom.children(file.root())
-                .filter(at -> BpmnDom.is(at, "import"))
+        BpmnDom.children(file.root(), "import")
                 .forEach(at -> report.add(at, "unrunnable.import", at.getAttribute("location")));
         for (BpmnScope scope : file.scopes()) {
             BpmnDom.children(scope.element())

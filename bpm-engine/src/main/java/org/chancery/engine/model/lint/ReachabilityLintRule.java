@@ -1,7 +1,10 @@
 package org.chancery.engine.model.lint;
 
 import java.util.Set;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
+import org.chancery.engine.model.graph.GraphSearch;
 
 /**
  * Checks that every node is reachable and can reach an end (§13.3.1). Nodes behind a missing connection are not
@@ -18,14 +21,14 @@ final class ReachabilityLintRule {
         if (scope.isAdHoc()) {
             return;
         }
-        TokenFlowGraph graph = new TokenFlowGraph(scope);
-        Set<BpmnNode> reached = graph.reachableFrom(scope.nodes().stream().filter(ReachabilityLintRule::isOrigin));
+        Set<BpmnNode> reached = GraphSearch.reachable(
+                scope.nodes().stream().filter(ReachabilityLintRule::isOrigin), BpmnNode::successors);
         scope.nodes().stream()
                 .filter(node -> !reached.contains(node))
                 .forEach(node -> report.add(node, "unrunnable.unreachable"));
 
-        Set<BpmnNode> canEnd = graph.leadingTo(scope.nodes().stream().filter(node -> isTerminal(graph, node)));
-        Set<BpmnNode> canWait = graph.leadingTo(scope.nodes().stream().filter(ReachabilityLintRule::isWaitState));
+        Set<BpmnNode> canEnd = scope.leadingTo(ReachabilityLintRule::isTerminal);
+        Set<BpmnNode> canWait = scope.leadingTo(ReachabilityLintRule::isWaitState);
         for (BpmnNode node : scope.nodes()) {
             if (reached.contains(node)
                     && !canEnd.contains(node)
@@ -43,9 +46,9 @@ final class ReachabilityLintRule {
                                 .allMatch(flow -> flow.source().isEmpty());
     }
 
-    private static boolean isTerminal(TokenFlowGraph graph, BpmnNode node) {
+    private static boolean isTerminal(BpmnNode node) {
         return node.is("endEvent")
-                || graph.successors(node).isEmpty()
+                || node.successors().findAny().isEmpty()
                 || node.outgoing().stream().anyMatch(flow -> flow.target().isEmpty());
     }
 

@@ -3,7 +3,9 @@ package org.chancery.engine.model.lint;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDefinitions;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnNode;
 import org.w3c.dom.Element;
 
 /**

@@ -1,7 +1,11 @@
 package org.chancery.engine.model.lint;
 
 import java.util.Optional;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDefinitions;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnFlow;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 import org.w3c.dom.Element;
 
 /** Checks that a sequence flow connects two nodes of its own process or subprocess (§7.6.1, §8.4.13). */
@@ -19,7 +23,7 @@ final class SequenceFlowLintRule {
             }
             if (flow.element().getAttribute("isImmediate").equals("false")
                     && BpmnDefinitions.processOf(flow.element())
-                            .filter(BpmnLinter::isExecutable)
+                            .filter(BpmnDom::isExecutable)
                             .isPresent()) {
                 // forbidden by the standard, but harmless, and used in a reference model of its interchange group
                 report.add(flow.element(), "advice.not-immediate");

@@ -2,6 +2,8 @@ package org.chancery.engine.model.lint;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 
 /** Checks the start events of processes and each kind of subprocess (§10.3.5, §10.5.2). */
 final class StartEventLintRule {
@@ -9,7 +11,7 @@ final class StartEventLintRule {
     private StartEventLintRule() {}
 
     static void check(BpmnScope scope, LintReport report) {
-        List<BpmnNode> starts = scope.nodesOfKind("startEvent").toList();
+        List<BpmnNode> starts = scope.starts();
         if (scope.isAdHoc()) {
             Stream.concat(starts.stream(), scope.nodesOfKind("endEvent"))
                     .forEach(event -> report.add(event, "bpmn.ad-hoc-event"));

@@ -2,6 +2,8 @@ package org.chancery.engine.model.lint;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 
 /** Checks that cancel events are thrown inside a transaction and caught on its boundary (§10.3.5, §10.5.5). */
 final class TransactionLintRule {

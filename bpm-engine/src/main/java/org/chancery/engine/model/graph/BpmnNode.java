@@ -1,15 +1,14 @@
-package org.chancery.engine.model.lint;
+package org.chancery.engine.model.graph;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /** An activity, event or gateway with its connections. Compared by identity, since ids may be missing or duplicated. */
-final class BpmnNode {
+public final class BpmnNode {
 
     private static final Set<String> SUB_PROCESSES = Set.of("subProcess", "transaction", "adHocSubProcess");
     private static final Set<String> TASKS = Set.of(
@@ -46,116 +45,139 @@ final class BpmnNode {
                 .toList();
     }
 
-    static boolean isFlowNode(Element at) {
+    public static boolean isFlowNode(Element at) {
         return BpmnDom.MODEL.equals(at.getNamespaceURI())
                 && Stream.of(TASKS, SUB_PROCESSES, EVENTS, GATEWAYS).anyMatch(kind -> kind.contains(at.getLocalName()));
     }
 
     /** Returns the trigger type of an event definition, e.g. {@code timer}. */
-    static String trigger(Element definition) {
+    public static String trigger(Element definition) {
         return definition.getLocalName().replace(DEFINITION, "");
     }
 
-    Element element() {
+    public Element element() {
         return element;
     }
 
-    BpmnScope scope() {
+    public BpmnScope scope() {
         return scope;
     }
 
-    String id() {
+    public String id() {
         return attribute("id");
     }
 
-    String kind() {
+    public String kind() {
         return element.getLocalName();
     }
 
     /** Returns the attribute's value, or an empty string. */
-    String attribute(String name) {
+    public String attribute(String name) {
         return element.getAttribute(name).strip();
     }
 
     /** Returns whether a boolean attribute is present and true according to XML Schema. */
-    boolean isTrue(String name) {
+    public boolean isTrue(String name) {
         return attribute(name).equals("true") || attribute(name).equals("1");
     }
 
-    boolean is(String kind) {
+    public boolean is(String kind) {
         return kind().equals(kind);
     }
 
-    boolean isActivity() {
+    public boolean isActivity() {
         return TASKS.contains(kind()) || isSubProcess();
     }
 
-    boolean isSubProcess() {
+    public boolean isSubProcess() {
         return SUB_PROCESSES.contains(kind());
     }
 
-    boolean isEventSubProcess() {
+    public boolean isEventSubProcess() {
         return isSubProcess() && isTrue("triggeredByEvent");
     }
 
-    boolean isCompensationHandler() {
+    public boolean isCompensationHandler() {
         return isActivity() && isTrue("isForCompensation");
     }
 
-    boolean isEvent() {
+    public boolean isEvent() {
         return EVENTS.contains(kind());
     }
 
-    boolean isGateway() {
+    public boolean isGateway() {
         return GATEWAYS.contains(kind());
     }
 
-    boolean isThrowing() {
+    /** Returns whether this is a gateway that takes only one of its outgoing flows. */
+    public boolean isExclusive() {
+        return is("exclusiveGateway") || is("eventBasedGateway");
+    }
+
+    public boolean isMultiInstance() {
+        return children("multiInstanceLoopCharacteristics").findAny().isPresent();
+    }
+
+    public boolean isThrowing() {
         return is("endEvent") || is("intermediateThrowEvent");
     }
 
     /** Applies to boundary events and the start events of event subprocesses. */
-    boolean isInterrupting() {
+    public boolean isInterrupting() {
         String name = is("boundaryEvent") ? "cancelActivity" : "isInterrupting";
         return attribute(name).isEmpty() || isTrue(name);
     }
 
-    List<Element> definitions() {
+    public List<Element> definitions() {
         return definitions;
     }
 
     /** @param trigger e.g. {@code timer} */
-    Optional<Element> definition(String trigger) {
+    public Optional<Element> definition(String trigger) {
         return definitions.stream().filter(at -> trigger(at).equals(trigger)).findFirst();
     }
 
-    boolean hasTrigger(String trigger) {
+    public boolean hasTrigger(String trigger) {
         return definition(trigger).isPresent();
     }
 
-    Stream<Element> children(String name) {
-        return BpmnDom.children(element).filter(at -> BpmnDom.is(at, name));
+    public Stream<Element> children(String name) {
+        return BpmnDom.children(element, name);
     }
 
-    List<BpmnFlow> incoming() {
+    public List<BpmnFlow> incoming() {
         return incoming;
     }
 
-    List<BpmnFlow> outgoing() {
+    public List<BpmnFlow> outgoing() {
         return outgoing;
     }
 
-    Stream<BpmnNode> targets() {
+    public Stream<BpmnNode> targets() {
         return outgoing.stream().flatMap(flow -> flow.target().stream());
     }
 
+    /** Returns where a token can go within the scope: along sequence flows, to boundary events and through a link. */
+    public Stream<BpmnNode> successors() {
+        return Stream.concat(Stream.concat(targets(), boundaryEvents.stream()), linkTarget().stream());
+    }
+
+    public Optional<String> linkName() {
+        return definition("link").map(link -> link.getAttribute("name"));
+    }
+
+    /** Returns the catch event at which this link throw event continues. */
+    public Optional<BpmnNode> linkTarget() {
+        return linkName().filter(name -> isThrowing()).map(scope.linkTargets()::get);
+    }
+
     /** Returns the attached events. */
-    List<BpmnNode> boundaryEvents() {
+    public List<BpmnNode> boundaryEvents() {
         return boundaryEvents;
     }
 
     /** Returns the activity that this boundary event is attached to, if it is in the same scope. */
-    Optional<BpmnNode> host() {
+    public Optional<BpmnNode> host() {
         return is("boundaryEvent") ? scope.node(attribute("attachedToRef")) : Optional.empty();
     }
 }

@@ -1,4 +1,4 @@
-package org.chancery.engine.model.lint;
+package org.chancery.engine.model.graph;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -8,11 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /** A BPMN file (§8.2.1), with its elements indexed by id. */
-final class BpmnDefinitions {
+public final class BpmnDefinitions {
 
     private final Element root;
     private final List<Element> elements = new ArrayList<>();
@@ -23,10 +22,11 @@ final class BpmnDefinitions {
     private final boolean executable;
     private final boolean hasImports;
 
-    BpmnDefinitions(Element root) {
+    /** @param root the document element; its depth must be bounded, because traversal is recursive */
+    public BpmnDefinitions(Element root) {
         this.root = root;
         collect(root);
-        this.executable = processes().anyMatch(BpmnLinter::isExecutable);
+        this.executable = processes().anyMatch(BpmnDom::isExecutable);
         this.hasImports = BpmnDom.children(root).anyMatch(element -> BpmnDom.is(element, "import"));
         processes().forEach(process -> register(new BpmnScope(this, process, Optional.empty())));
     }
@@ -57,47 +57,68 @@ final class BpmnDefinitions {
         }
     }
 
-    Element root() {
+    public Element root() {
         return root;
     }
 
     /** Returns all elements except extensions, in document order. */
-    List<Element> elements() {
+    public List<Element> elements() {
         return elements;
     }
 
-    Stream<Element> processes() {
-        return BpmnDom.children(root).filter(element -> BpmnDom.is(element, "process"));
+    public Stream<Element> processes() {
+        return BpmnDom.children(root, "process");
     }
 
-    Collection<BpmnScope> scopes() {
+    /** Returns the processes that the engine would deploy. */
+    public Stream<Element> executableProcesses() {
+        return processes().filter(BpmnDom::isExecutable);
+    }
+
+    public Optional<BpmnScope> process(String key) {
+        return processes()
+                .filter(process -> key.equals(process.getAttribute("id")))
+                .findFirst()
+                .map(scopes::get);
+    }
+
+    /** @param container a process or subprocess of this file */
+    public BpmnScope scopeOf(Element container) {
+        return scopes.get(container);
+    }
+
+    public Optional<BpmnNode> nodeOf(Element element) {
+        return Optional.ofNullable(nodes.get(element));
+    }
+
+    public Collection<BpmnScope> scopes() {
         return scopes.values();
     }
 
-    Optional<BpmnScope> scope(String reference) {
+    public Optional<BpmnScope> scope(String reference) {
         return find(reference).map(scopes::get);
     }
 
     /** Returns the target ids of the associations from an element. */
-    List<String> associationTargets(String id) {
+    public List<String> associationTargets(String id) {
         return associations.getOrDefault(id, List.of());
     }
 
     /** @param reference an id, with or without a namespace's prefix (§15.3.2) */
-    Optional<Element> find(String reference) {
+    public Optional<Element> find(String reference) {
         return Optional.ofNullable(byId.get(localId(reference)));
     }
 
-    Optional<BpmnNode> node(String reference) {
+    public Optional<BpmnNode> node(String reference) {
         return find(reference).map(nodes::get);
     }
 
-    static String localId(String reference) {
+    public static String localId(String reference) {
         return reference.substring(reference.indexOf(':') + 1).strip();
     }
 
     /** Returns whether a reference may point into an imported file, which cannot be checked. */
-    boolean isImported(Element element, String reference) {
+    public boolean isImported(Element element, String reference) {
         int colon = reference.indexOf(':');
         return hasImports
                 && colon > 0
@@ -107,7 +128,7 @@ final class BpmnDefinitions {
     }
 
     /** Returns whether any process is executable. */
-    boolean hasExecutableProcess() {
+    public boolean hasExecutableProcess() {
         return executable;
     }
 
@@ -115,15 +136,15 @@ final class BpmnDefinitions {
      * Returns whether the element is in a non-executable process next to an executable one. If no process is
      * executable, all are checked fully, so that the user learns what would not run.
      */
-    boolean isDocumentationOnly(Element part) {
+    public boolean isDocumentationOnly(Element part) {
         return executable
                 && processOf(part)
-                        .filter(process -> !BpmnLinter.isExecutable(process))
+                        .filter(process -> !BpmnDom.isExecutable(process))
                         .isPresent();
     }
 
     /** Returns the enclosing process. */
-    static Optional<Element> processOf(Element part) {
+    public static Optional<Element> processOf(Element part) {
         for (Element element = part; element.getParentNode() instanceof Element parent; element = parent) {
             if (BpmnDom.is(parent, "process")) {
                 return Optional.of(parent);

@@ -1,14 +1,15 @@
-package org.chancery.engine.model.dom;
+package org.chancery.engine.model.graph;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 import org.w3c.dom.NamedNodeMap;
 import org.w3c.dom.Node;
-import org.w3c.dom.NodeList;
+import org.w3c.dom.Text;
 
-/** Namespaces and DOM traversal for the model rules. */
+/** Namespaces and DOM traversal for model files. */
 public final class BpmnDom {
 
     public static final String MODEL = "http://www.omg.org/spec/BPMN/20100524/MODEL";
@@ -23,11 +24,25 @@ public final class BpmnDom {
     }
 
     public static Stream<Element> children(Element parent) {
-        NodeList nodes = parent.getChildNodes();
-        return IntStream.range(0, nodes.getLength())
-                .mapToObj(nodes::item)
+        return Stream.iterate(parent.getFirstChild(), Objects::nonNull, Node::getNextSibling)
                 .filter(Element.class::isInstance)
                 .map(Element.class::cast);
+    }
+
+    /** Returns the children with this name in the BPMN namespace. */
+    public static Stream<Element> children(Element parent, String localName) {
+        return children(parent).filter(child -> is(child, localName));
+    }
+
+    /** Returns the element's own text, excluding that of its children. */
+    public static String ownText(Element element) {
+        StringBuilder own = new StringBuilder();
+        for (Node child = element.getFirstChild(); child != null; child = child.getNextSibling()) {
+            if (child instanceof Text text) {
+                own.append(text.getData());
+            }
+        }
+        return own.toString();
     }
 
     public static Stream<Node> attributes(Element element) {
@@ -37,6 +52,11 @@ public final class BpmnDom {
 
     public static boolean is(Element element, String localName) {
         return localName.equals(element.getLocalName()) && MODEL.equals(element.getNamespaceURI());
+    }
+
+    /** Returns whether the engine treats this {@code <process>} as executable. */
+    public static boolean isExecutable(Element process) {
+        return "true".equals(process.getAttribute("isExecutable").strip());
     }
 
     public static boolean isExtension(Element element, String localName) {
@@ -49,12 +69,21 @@ public final class BpmnDom {
                 : Optional.empty();
     }
 
+    /** Returns whether the element is an extension property with this name. */
+    public static boolean isProperty(Element element, String name) {
+        return isExtension(element, "property") && name.equals(element.getAttribute("name"));
+    }
+
+    /** Returns the key of the form that an element references. */
+    public static Optional<String> formKey(Element element) {
+        return extension(element, "formRef").map(String::strip);
+    }
+
     /** Returns the value of an element's own extension property. */
     public static Optional<String> property(Element owner, String name) {
-        return children(owner)
-                .filter(current -> is(current, "extensionElements"))
+        return children(owner, "extensionElements")
                 .flatMap(BpmnDom::walk)
-                .filter(current -> isExtension(current, "property") && name.equals(current.getAttribute("name")))
+                .filter(current -> isProperty(current, name))
                 .map(current -> current.getAttribute("value").strip())
                 .findFirst();
     }

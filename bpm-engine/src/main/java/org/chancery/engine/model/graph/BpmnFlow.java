@@ -1,7 +1,6 @@
-package org.chancery.engine.model.lint;
+package org.chancery.engine.model.graph;
 
 import java.util.Optional;
-import org.chancery.engine.model.dom.BpmnDom;
 import org.w3c.dom.Element;
 
 /**
@@ -9,23 +8,22 @@ import org.w3c.dom.Element;
  *
  * @param source empty unless it is a node in the flow's own scope; likewise the target
  */
-record BpmnFlow(Element element, Optional<BpmnNode> source, Optional<BpmnNode> target) {
+public record BpmnFlow(Element element, Optional<BpmnNode> source, Optional<BpmnNode> target) {
 
-    String id() {
+    public String id() {
         return element.getAttribute("id");
     }
 
-    Optional<Element> condition() {
-        return BpmnDom.children(element)
-                .filter(at -> BpmnDom.is(at, "conditionExpression"))
+    public Optional<Element> condition() {
+        return BpmnDom.children(element, "conditionExpression")
                 .findFirst();
     }
 
-    boolean isConditional() {
+    public boolean isConditional() {
         return condition().isPresent();
     }
 
-    boolean isDefault() {
+    public boolean isDefault() {
         return !id().isEmpty()
                 && source.filter(node -> node.attribute("default").equals(id())).isPresent();
     }
