@@ -7,15 +7,13 @@ import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /** Requires every sequence flow to have an id, which records use to identify the flows taken. */
-final class FlowIdRule implements ModelRule {
+final class FlowIdRule implements ModelRule.ElementRule {
 
     @Override
-    public Stream<Finding> check(ParsedDeployment files) {
-        return files.processes().stream()
-                .flatMap(file -> BpmnDom.walk(file.root())
-                        .filter(element -> BpmnDom.is(element, "sequenceFlow")
-                                && element.getAttribute("id").isBlank())
-                        .map(flow -> finding(file, flow)));
+    public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element element) {
+        return BpmnDom.is(element, "sequenceFlow") && element.getAttribute("id").isBlank()
+                ? Stream.of(finding(file, element))
+                : Stream.empty();
     }
 
     /** Reports the finding at the flow's source, since the flow has no id. */

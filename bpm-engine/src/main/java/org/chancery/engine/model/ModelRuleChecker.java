@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
 
@@ -34,19 +35,19 @@ public final class ModelRuleChecker {
             new ReservedNameRule(),
             new ReferenceRule(),
             new UniqueKeyRule(),
-            new PublicFactRule(),
-            new WorkerVariableRule(),
-            new RetentionRule(),
-            new ExOfficioRule(),
-            new DocumentAccessRule(),
-            new TargetDurationRule(),
-            new JurisdictionRule(),
-            new InboxColumnRule(),
-            new MessageRule(),
+            ModelRule.eachElement(ExtensionPropertyRules::checkPublicFacts),
+            ModelRule.eachElement(ExtensionPropertyRules::checkExchangedVariables),
+            ModelRule.eachElement(ExtensionPropertyRules::checkRetention),
+            ModelRule.eachElement(ExtensionPropertyRules::checkExOfficio),
+            ModelRule.eachElement(ExtensionPropertyRules::checkDocumentAccess),
+            ModelRule.eachElement(ExtensionPropertyRules::checkTargetDuration),
+            ModelRule.eachElement(ExtensionPropertyRules::checkJurisdiction),
+            ModelRule.eachElement(ExtensionPropertyRules::checkInboxColumns),
+            ModelRule.eachElement(ExtensionPropertyRules::checkMessage),
             new TemplateRule(),
             new GatewayCoverageRule(),
-            DecisionTableRule.ERRORS,
-            new DecisionResultRule());
+            DecisionRules.analyseTables(ModelCheckService.Result::errors),
+            ModelRule.eachElement(DecisionRules::checkResult));
 
     private final Set<String> handlerNames;
     private final Set<String> fieldCheckNames;

@@ -20,45 +20,30 @@ final class ReferenceRule implements ModelRule {
 
     @Override
     public Stream<Finding> check(ParsedDeployment files) {
+        Set<String> forms = files.forms().keySet();
         Set<String> decisions = ids(files.decisions().stream(), "decision");
         Set<String> processes = files.processes().stream()
                 .flatMap(file -> file.graph().executableProcesses())
                 .map(element -> element.getAttribute("id"))
                 .collect(Collectors.toSet());
-        return Stream.concat(
-                findMissing(files, decisions, processes),
-                files.processes().stream()
-                        .flatMap(file -> BpmnDom.walk(file.root()).flatMap(element -> checkFormKeys(file, element))));
+        ElementRule missing = (all, file, element) -> {
+            Optional<String> called = calledElement(element)
+                    .filter(key -> hasDeploymentBinding(element) || !all.isDeployed().test(key));
+            Optional<String> decision = BpmnDom.extension(element, "decisionRef");
+            return Stream.of(
+                            findMissing(file, element, "form", BpmnDom.formKey(element), forms),
+                            findMissing(file, element, "decision", decision, decisions),
+                            findMissing(file, element, "process", called, processes))
+                    .flatMap(Optional::stream);
+        };
+        ElementRule formKeys = (all, file, element) -> checkFormKeys(file, element);
+        return Stream.concat(missing.check(files), formKeys.check(files));
     }
 
     private static Stream<Finding> checkFormKeys(ModelFile file, Element element) {
         return BpmnDom.attributes(element)
                 .filter(attribute -> "formKey".equals(attribute.getLocalName()))
                 .map(attribute -> finding(file, element, "model.form-key", Map.of("form", attribute.getNodeValue())));
-    }
-
-    private static Stream<Finding> findMissing(ParsedDeployment files, Set<String> decisions, Set<String> processes) {
-        return files.processes().stream()
-                .flatMap(file -> BpmnDom.walk(file.root())
-                        .flatMap(element -> Stream.of(
-                                        findMissing(
-                                                file,
-                                                element,
-                                                "form",
-                                                BpmnDom.formKey(element),
-                                                files.forms().keySet()),
-                                        findMissing(
-                                                file,
-                                                element,
-                                                "decision",
-                                                BpmnDom.extension(element, "decisionRef"),
-                                                decisions),
-                                        calledElement(element)
-                                                .filter(key -> hasDeploymentBinding(element)
-                                                        || !files.isDeployed().test(key))
-                                                .flatMap(key -> findMissing(
-                                                        file, element, "process", Optional.of(key), processes)))
-                                .flatMap(Optional::stream)));
     }
 
     private static Optional<String> calledElement(Element element) {

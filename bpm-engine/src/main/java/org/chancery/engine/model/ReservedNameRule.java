@@ -14,7 +14,7 @@ import org.w3c.dom.Element;
  * Forbids a model to set the applicant, organisation or case number variables in any scope; they are written only on
  * submission. Passing them on under the same name is allowed.
  */
-final class ReservedNameRule implements ModelRule {
+final class ReservedNameRule implements ModelRule.ElementRule {
 
     /** Attributes that name a variable which the engine then writes. */
     private static final Set<String> OUTPUT_ATTRIBUTES = Set.of(
@@ -27,15 +27,11 @@ final class ReservedNameRule implements ModelRule {
             "escalationCodeVariable");
 
     @Override
-    public Stream<Finding> check(ParsedDeployment files) {
-        return files.processes().stream()
-                .flatMap(file -> BpmnDom.walk(file.root())
-                        .flatMap(element -> Stream.concat(
-                                writtenVariables(element)
-                                        .filter(FormSchema.RESERVED::contains)
-                                        .map(name ->
-                                                finding(file, element, "model.reserved-name", Map.of("name", name))),
-                                checkBusinessKey(file, element))));
+    public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element element) {
+        Stream<Finding> variables = writtenVariables(element)
+                .filter(FormSchema.RESERVED::contains)
+                .map(name -> finding(file, element, "model.reserved-name", Map.of("name", name)));
+        return Stream.concat(variables, checkBusinessKey(file, element));
     }
 
     /** The business key is the case number. Set on another process, it would identify a different case. */

@@ -13,7 +13,7 @@ import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /** Requires every user task to have a form and to be assigned to one department or the applicant. */
-final class TaskAssignmentRule implements ModelRule {
+final class TaskAssignmentRule implements ModelRule.ElementRule {
 
     static final String APPLICANT = "${applicant}";
     /** Standard BPMN performer elements (BPMN 2.0 §10.3.4), which would bypass the validated attributes. */
@@ -22,12 +22,7 @@ final class TaskAssignmentRule implements ModelRule {
     private static final Pattern GROUP = Pattern.compile("[a-z][a-z0-9-]*");
 
     @Override
-    public Stream<Finding> check(ParsedDeployment files) {
-        return files.processes().stream()
-                .flatMap(file -> BpmnDom.walk(file.root()).flatMap(element -> check(file, element)));
-    }
-
-    private static Stream<Finding> check(ModelFile file, Element element) {
+    public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element element) {
         if (BpmnDom.is(element, "userTask")) {
             return Stream.concat(checkAssignment(file, element), checkForm(file, element));
         }

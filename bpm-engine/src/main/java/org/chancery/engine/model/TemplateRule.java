@@ -21,7 +21,7 @@ import org.w3c.dom.Element;
  * Parses and validates the properties of a {@link TemplateHandler}. Also rejects tasks that read the twin without a
  * purpose.
  */
-final class TemplateRule implements ModelRule {
+final class TemplateRule implements ModelRule.ElementRule {
 
     private static final Pattern CALL = Pattern.compile("[$#]\\{\\s*(\\w+)\\s*}");
     private static final String CODE = "[A-Za-z][\\w-]{0,39}";
@@ -39,12 +39,9 @@ final class TemplateRule implements ModelRule {
     }
 
     @Override
-    public Stream<Finding> check(ParsedDeployment files) {
-        return files.processes().stream()
-                .flatMap(file -> BpmnDom.walk(file.root())
-                        .flatMap(element -> findInvalidProperty(element).stream()
-                                .map(property ->
-                                        ModelRule.finding(file, element, "model.template." + property, Map.of()))));
+    public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element element) {
+        return findInvalidProperty(element).stream()
+                .map(property -> ModelRule.finding(file, element, "model.template." + property, Map.of()));
     }
 
     private static Optional<String> findInvalidProperty(Element element) {
