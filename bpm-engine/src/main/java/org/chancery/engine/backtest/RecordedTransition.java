@@ -1,10 +1,6 @@
 package org.chancery.engine.backtest;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,9 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.CommittedValueResolver;
+import org.chancery.engine.gate.ParsedRecord;
+import org.chancery.engine.gate.ParsedTransition;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Leaf;
 
@@ -32,18 +30,13 @@ import org.chancery.ledger.Leaf;
 record RecordedTransition(
         long leaf, Instant at, int version, JsonNode members, Map<String, String> verifiedValues, Set<String> dates) {
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.USE_LONG_FOR_INTS);
-
     /** Parses the transitions in a leaf that belong to the case with this salt and pseudonym. */
     static List<RecordedTransition> parseAll(
             Leaf leaf, Function<Leaf, Optional<PrivatePart>> decryptor, byte[] salt, String pseudonym) {
-        JsonNode record = parseJson(leaf.publicPart());
-        Optional<PrivatePart> part = isFullyPublic(record) ? Optional.empty() : decryptor.apply(leaf);
-        Leaf expanded = part.filter(found -> found.details().length > 0)
-                .map(found -> withTransitions(leaf, found.details()))
-                .orElse(leaf);
+        ParsedRecord record = new ParsedRecord(leaf, decryptor);
+        Optional<PrivatePart> part = isFullyPublic(record) ? Optional.empty() : record.privatePart();
         Map<Integer, Map<String, String>> verifiedValues = new HashMap<>();
-        for (CommittedValue value : part.map(found -> CommittedValueResolver.resolveAll(expanded, found, salt))
+        for (CommittedValue value : part.map(found -> CommittedValueResolver.resolve(leaf, found, salt, ParsedRecord::transitions))
                 .orElse(List.of())) {
             value.opened()
                     .ifPresent(verified -> verifiedValues
@@ -51,30 +44,27 @@ record RecordedTransition(
                             .put(value.name(), verified.value()));
         }
         Set<String> dates = part.map(RecordedTransition::findDateVariables).orElse(Set.of());
-        Instant at = Instant.parse(record.path("time").asText());
-        JsonNode transitions = (expanded == leaf ? record : parseJson(expanded.publicPart())).path("transitions");
+        List<ParsedTransition> transitions = record.transitions();
         List<RecordedTransition> result = new ArrayList<>();
         for (int index = 0; index < transitions.size(); index++) {
-            JsonNode transition = transitions.get(index);
-            if ((transition.has("case") ? transition : record)
-                    .path("case")
-                    .asText()
-                    .equals(pseudonym)) {
-                int version = (transition.has("model") ? transition : record)
-                        .path("version")
-                        .asInt();
+            ParsedTransition transition = transitions.get(index);
+            if (transition.inherited("case").equals(pseudonym)) {
+                JsonNode members = transition.members();
+                Instant at = Instant.parse(transition.header().path("time").asText());
+                JsonNode model = members.has("model") ? members : transition.header();
+                int version = model.path("version").asInt();
                 result.add(new RecordedTransition(
-                        leaf.index(), at, version, transition, verifiedValues.getOrDefault(index, Map.of()), dates));
+                        leaf.index(), at, version, members, verifiedValues.getOrDefault(index, Map.of()), dates));
             }
         }
         return result;
     }
 
     /** Returns whether the private part is not needed: it adds no transitions, values or possible dates. */
-    private static boolean isFullyPublic(JsonNode record) {
-        return !record.has("transitionsHash")
-                && record.path("transitions")
-                        .valueStream()
+    private static boolean isFullyPublic(ParsedRecord record) {
+        return !record.isOversized()
+                && record.publicTransitions()
+                        .map(ParsedTransition::members)
                         .noneMatch(transition -> transition.has("set")
                                 || transition.path("type").asText().equals("variable")
                                         && transition
@@ -85,13 +75,6 @@ record RecordedTransition(
 
     private static boolean mayBeDate(JsonNode value) {
         return value.asText().endsWith("Z");
-    }
-
-    /** Returns the leaf with the transitions that were too long for its public part put back inline. */
-    private static Leaf withTransitions(Leaf leaf, byte[] transitions) {
-        String record = "{\"transitions\":" + new String(transitions, StandardCharsets.UTF_8) + "}";
-        return new Leaf(
-                leaf.index(), leaf.term(), leaf.id(), record.getBytes(StandardCharsets.UTF_8), leaf.privatePart());
     }
 
     private static Set<String> findDateVariables(PrivatePart part) {
@@ -164,13 +147,13 @@ record RecordedTransition(
             toMap(decision.path(side)).forEach((name, value) -> values.put(side + "." + name, value));
         }
         if (decision.has("rules")) {
-            values.put("rules", toObject(decision.get("rules")));
+            values.put("rules", ParsedRecord.toValue(decision.get("rules")));
         }
         for (String path : committedNames()) {
             values.put(
                     path,
                     verifiedValues.containsKey(path)
-                            ? toObject(parseJson(verifiedValues.get(path).getBytes(StandardCharsets.UTF_8)))
+                            ? ParsedRecord.toValue(JsonCodec.parse(verifiedValues.get(path)))
                             : SimulatedVariables.UNKNOWN);
         }
         return values;
@@ -178,19 +161,7 @@ record RecordedTransition(
 
     private static Map<String, Object> toMap(JsonNode object) {
         Map<String, Object> members = new LinkedHashMap<>();
-        object.forEachEntry((name, value) -> members.put(name, toObject(value)));
+        object.forEachEntry((name, value) -> members.put(name, ParsedRecord.toValue(value)));
         return members;
-    }
-
-    private static Object toObject(JsonNode value) {
-        return JSON.convertValue(value, Object.class);
-    }
-
-    private static JsonNode parseJson(byte[] text) {
-        try {
-            return JSON.readTree(text);
-        } catch (IOException e) {
-            throw new EngineException.Failed("a leaf is not a record", e);
-        }
     }
 }

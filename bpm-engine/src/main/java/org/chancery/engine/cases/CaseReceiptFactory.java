@@ -1,6 +1,5 @@
 package org.chancery.engine.cases;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,8 +8,8 @@ import java.util.Set;
 import java.util.function.Function;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.gate.CommittedValueResolver;
+import org.chancery.engine.gate.ParsedRecord;
 import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.DeploymentLeafFinder;
@@ -94,18 +93,13 @@ final class CaseReceiptFactory {
      * the status is unknown.
      */
     static boolean mayContainStatus(Leaf leaf, String pseudonym) {
-        JsonNode record = JsonCodec.parseRecord(leaf);
-        if (record.has("transitionsHash") && record.path("transitions").isEmpty()) {
+        ParsedRecord record = new ParsedRecord(leaf);
+        if (record.isOversized() && record.publicTransitions().findAny().isEmpty()) {
             return true;
         }
-        for (JsonNode transition : record.path("transitions")) {
-            JsonNode caseName = transition.has("case") ? transition.path("case") : record.path("case");
-            if (transition.path("type").asText().equals("status")
-                    && caseName.asText().equals(pseudonym)) {
-                return true;
-            }
-        }
-        return false;
+        return record.publicTransitions()
+                .filter(transition -> transition.type().equals("status"))
+                .anyMatch(transition -> transition.inherited("case").equals(pseudonym));
     }
 
     /**

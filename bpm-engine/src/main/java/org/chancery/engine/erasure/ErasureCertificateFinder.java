@@ -1,10 +1,9 @@
 package org.chancery.engine.erasure;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.Connection;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService.Erasure;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.gate.ParsedRecord;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
@@ -32,12 +31,9 @@ public final class ErasureCertificateFinder {
     }
 
     private boolean recordsErasure(long leaf, String erasure) {
-        for (JsonNode transition : JsonCodec.parseRecord(ledger.leaf(leaf)).path("transitions")) {
-            if (transition.path("type").asText().equals(ErasureEventRecorder.ERASED)
-                    && transition.path("erasure").asText().equals(erasure)) {
-                return true;
-            }
-        }
-        return false;
+        return new ParsedRecord(ledger.leaf(leaf))
+                .publicTransitions()
+                .filter(transition -> transition.type().equals(ErasureEventRecorder.ERASED))
+                .anyMatch(transition -> transition.text("erasure").equals(erasure));
     }
 }

@@ -1,10 +1,6 @@
 package org.chancery.engine.gate;
 
-import static org.chancery.engine.json.JsonCodec.JSON;
-
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Disclosure;
@@ -27,45 +24,42 @@ import org.chancery.ledger.Salt;
  */
 public final class CommittedValueResolver {
 
-    private static final TypeReference<Map<String, Map<String, Object>>> WITHHELD = new TypeReference<>() {};
-
     private final byte[] seed;
-    private final Map<String, Map<String, Object>> withheld;
+    private final IntFunction<JsonNode> withheld;
     private final Map<String, Set<String>> rows = new HashMap<>();
 
-    private CommittedValueResolver(PrivatePart part, byte[] seed) throws IOException {
+    private CommittedValueResolver(PrivatePart part, IntFunction<JsonNode> withheld, byte[] seed) {
         this.seed = seed;
-        this.withheld = part.withheld().length > 0 ? JSON.readValue(part.withheld(), WITHHELD) : Map.of();
+        this.withheld = withheld;
         part.images().forEach(this::collectCandidates);
     }
 
     /**
-     * Returns the values of all transitions, ordered by transition and name.
+     * Returns the values of the public transitions, ordered by transition and name.
      *
      * @param caseSalt the salt of the record's case
      * @return each with its salt and value, unless the value is not in the private part
      */
     public static List<CommittedValue> resolveAll(Leaf leaf, PrivatePart part, byte[] caseSalt) {
-        try {
-            byte[] seed = part.seed().length > 0 ? part.seed() : ValueCommitments.seed(caseSalt, leaf.id());
-            CommittedValueResolver values = new CommittedValueResolver(part, seed);
-            List<CommittedValue> all = new ArrayList<>();
-            int number = 0;
-            for (JsonNode transition : JSON.readTree(leaf.publicPart()).path("transitions")) {
-                Map<String, String> set = new TreeMap<>();
-                transition
-                        .path("set")
-                        .properties()
-                        .forEach(name -> set.put(name.getKey(), name.getValue().asText()));
-                int index = number;
-                set.forEach((name, commitment) ->
-                        all.add(new CommittedValue(index, name, values.findDisclosure(index, name, commitment))));
-                number++;
+        return resolve(leaf, part, caseSalt, record -> record.publicTransitions().toList());
+    }
+
+    /** Like {@link #resolveAll}, for the selected list of the record's transitions. */
+    public static List<CommittedValue> resolve(
+            Leaf leaf, PrivatePart part, byte[] caseSalt, Function<ParsedRecord, List<ParsedTransition>> selector) {
+        ParsedRecord record = new ParsedRecord(leaf, same -> Optional.of(part));
+        byte[] seed = part.seed().length > 0 ? part.seed() : ValueCommitments.seed(caseSalt, leaf.id());
+        CommittedValueResolver values = new CommittedValueResolver(part, record.withheld(), seed);
+        List<ParsedTransition> transitions = selector.apply(record);
+        List<CommittedValue> all = new ArrayList<>();
+        for (int number = 0; number < transitions.size(); number++) {
+            JsonNode set = transitions.get(number).members().path("set");
+            for (String name : set.propertyStream().map(Map.Entry::getKey).sorted().toList()) {
+                String commitment = set.get(name).asText();
+                all.add(new CommittedValue(number, name, values.findDisclosure(number, name, commitment)));
             }
-            return all;
-        } catch (IOException e) {
-            throw new IllegalArgumentException("leaf " + leaf.index() + " is not a record", e);
         }
+        return all;
     }
 
     private void collectCandidates(RowImage image) {
@@ -106,9 +100,9 @@ public final class CommittedValueResolver {
     }
 
     private Set<String> candidates(int transition, String name) {
-        Map<String, Object> facts = withheld.getOrDefault(Integer.toString(transition), Map.of());
-        return facts.containsKey(name)
-                ? Set.of(new String(CanonicalJson.write(facts.get(name)), StandardCharsets.UTF_8))
+        JsonNode fact = withheld.apply(transition).get(name);
+        return fact != null
+                ? Set.of(new String(CanonicalJson.write(ParsedRecord.toValue(fact)), StandardCharsets.UTF_8))
                 : rows.getOrDefault(name, Set.of());
     }
 }

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.gate.ParsedRecord;
+import org.chancery.engine.gate.ParsedTransition;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.shard.ShardIdScheme;
@@ -68,18 +70,20 @@ record CaseMessage(String id, String name, Leaf leaf, int position, String recip
     }
 
     private static Optional<CaseMessage> findIn(ShardReplica from, Leaf leaf, String id) {
-        List<JsonNode> recorded = from.transitions(leaf);
+        ParsedRecord record = from.parse(leaf);
+        List<ParsedTransition> recorded = record.transitions();
         return IntStream.range(0, recorded.size())
                 .filter(position -> matches(recorded.get(position), SENT, id))
                 .boxed()
                 .findFirst()
                 .map(position -> {
                     Map<String, Object> fields = new HashMap<>();
-                    from.withheld(leaf, position)
-                            .forEach((path, value) -> fields.put(path.substring(FACT.length()), value));
+                    JsonNode withheld = record.withheld().apply(position);
+                    withheld.forEachEntry(
+                            (path, value) -> fields.put(path.substring(FACT.length()), ParsedRecord.toValue(value)));
                     String recipient = String.valueOf(fields.remove(RECIPIENT));
                     return new CaseMessage(
-                            id, recorded.get(position).path("name").asText(), leaf, position, recipient, fields);
+                            id, recorded.get(position).text("name"), leaf, position, recipient, fields);
                 });
     }
 
@@ -89,16 +93,16 @@ record CaseMessage(String id, String name, Leaf leaf, int position, String recip
      * @throws EngineException.Failed if the leaf has neither outcome; an inbox row alone is not trusted
      */
     Optional<String> findRejection(ShardReplica to, Leaf outcome) {
-        JsonNode recorded = to.transitions(outcome).stream()
+        ParsedTransition recorded = to.parse(outcome).transitions().stream()
                 .filter(one -> matches(one, RECEIVED, id) || matches(one, REJECTED, id))
                 .findFirst()
                 .orElseThrow(() -> new EngineException.Failed("no record contains the outcome of message " + id, null));
-        return Optional.ofNullable(recorded.path("reason").textValue());
+        return Optional.ofNullable(recorded.members().path("reason").textValue());
     }
 
-    private static boolean matches(JsonNode transition, String type, String id) {
-        return type.equals(transition.path("type").asText())
-                && id.equals(transition.path("message").asText());
+    private static boolean matches(ParsedTransition transition, String type, String id) {
+        return type.equals(transition.type())
+                && id.equals(transition.text("message"));
     }
 
     /** Adds this message's id and name to a transition. */

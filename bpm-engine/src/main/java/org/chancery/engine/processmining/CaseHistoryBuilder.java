@@ -17,6 +17,7 @@ import org.chancery.engine.CaseHistory.Event;
 import org.chancery.engine.CaseHistory.EventType;
 import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.CaseService.Status;
+import org.chancery.engine.gate.ParsedTransition;
 
 /** Builds a case's history from its transitions, added in ledger order (docs/reference/records.md). */
 final class CaseHistoryBuilder {
@@ -48,7 +49,7 @@ final class CaseHistoryBuilder {
     }
 
     void add(ParsedTransition transition) {
-        if (transition.text("type").equals("status")) {
+        if (transition.type().equals("status")) {
             outcome = Status.valueOf(
                     transition.members().path("facts").path("status").asText());
         } else if (!ended && transition.inherited("process").equals(service)) {
@@ -62,7 +63,7 @@ final class CaseHistoryBuilder {
     private void apply(ParsedTransition transition, MiningModel model) {
         String element = transition.text("element");
         Optional<ActivityInstanceBuilder> activity = Optional.ofNullable(open.get(transition.text("instance")));
-        switch (transition.text("type")) {
+        switch (transition.type()) {
             case "started" -> startActivity(transition, model).ifPresent(one -> onStarted(transition, one));
             case "passed" ->
                 startActivity(transition, model).ifPresent(one -> {
@@ -114,7 +115,7 @@ final class CaseHistoryBuilder {
     }
 
     private void onEnded(ParsedTransition transition, ActivityInstanceBuilder activity) {
-        boolean completed = transition.text("type").equals("completed");
+        boolean completed = transition.type().equals("completed");
         open.remove(transition.text("instance"));
         activity.end(now, completed);
         causes.onEnded(transition.entry(), activity);

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseHistory;
 import org.chancery.engine.ProcessMiningService;
+import org.chancery.engine.gate.ParsedRecord;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.Jdbc;
@@ -106,7 +107,8 @@ public record DefaultProcessMiningService(
     /** Filters by case, because one record may cover several. */
     private Optional<CaseHistory> readHistory(EndedCase ended, CaseHistoryBuilder builder, StatisticsScope scope) {
         for (long entry : ended.entries()) {
-            ParsedTransition.parseAll(ledger.leaf(entry), privatePartReader).stream()
+            ParsedRecord record = new ParsedRecord(ledger.leaf(entry), privatePartReader);
+            record.transitions().stream()
                     .filter(transition -> transition.inherited("case").equals(ended.pseudonym()))
                     .forEach(builder::add);
         }

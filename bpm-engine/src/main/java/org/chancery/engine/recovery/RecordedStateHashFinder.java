@@ -1,14 +1,11 @@
 package org.chancery.engine.recovery;
 
-import static org.chancery.engine.json.JsonCodec.JSON;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.chancery.engine.StateHash;
+import org.chancery.engine.gate.ParsedRecord;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
@@ -18,7 +15,7 @@ import org.chancery.ledger.Ledger;
  */
 final class RecordedStateHashFinder {
 
-    private static final byte[] TYPE = ('"' + StateHash.TRANSITION_TYPE + '"').getBytes(StandardCharsets.US_ASCII);
+    private static final String TYPE = '"' + StateHash.TRANSITION_TYPE + '"';
     private static final int PAGE_SIZE = 32; // each leaf may hold a megabyte of a document
     private static final long STALL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_MILLIS = 50;
@@ -46,7 +43,7 @@ final class RecordedStateHashFinder {
             List<Leaf> page = ledger.leaves(next, next + PAGE_SIZE);
             for (Leaf leaf : page) {
                 next++;
-                result = parse(leaf.publicPart());
+                result = parse(leaf);
                 if (result.isPresent()) {
                     break;
                 }
@@ -76,36 +73,16 @@ final class RecordedStateHashFinder {
         return result;
     }
 
-    private Optional<RecordedHash> parse(byte[] record) {
-        if (!containsType(record)) {
+    private Optional<RecordedHash> parse(Leaf leaf) {
+        // A byte search avoids parsing unrelated records.
+        if (!new String(leaf.publicPart(), StandardCharsets.ISO_8859_1).contains(TYPE)) {
             return Optional.empty();
         }
-        try {
-            JsonNode root = JSON.readTree(record);
-            for (JsonNode transition : root.path("transitions")) {
-                if (transition.path("type").asText().equals(StateHash.TRANSITION_TYPE)
-                        && transition.path("size").asLong() == size) {
-                    return Optional.of(new RecordedHash(
-                            root.path("node").asText(), transition.path("hash").asText()));
-                }
-            }
-            return Optional.empty();
-        } catch (IOException e) {
-            throw new IllegalStateException("a record is not valid JSON", e);
-        }
-    }
-
-    /** A byte search that avoids parsing unrelated records. */
-    private static boolean containsType(byte[] record) {
-        for (int at = 0; at + TYPE.length <= record.length; at++) {
-            int same = 0;
-            while (same < TYPE.length && record[at + same] == TYPE[same]) {
-                same++;
-            }
-            if (same == TYPE.length) {
-                return true;
-            }
-        }
-        return false;
+        return new ParsedRecord(leaf)
+                .publicTransitions()
+                .filter(transition -> transition.type().equals(StateHash.TRANSITION_TYPE))
+                .filter(transition -> transition.members().path("size").asLong() == size)
+                .findFirst()
+                .map(found -> new RecordedHash(found.header().path("node").asText(), found.text("hash")));
     }
 }

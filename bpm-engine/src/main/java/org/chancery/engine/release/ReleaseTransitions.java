@@ -17,7 +17,8 @@ import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.State;
 import org.chancery.engine.ReleaseService.Step;
 import org.chancery.engine.ReleaseService.Terms;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.gate.ParsedRecord;
+import org.chancery.engine.gate.ParsedTransition;
 import org.chancery.ledger.Ledger;
 
 /** Builds and reads the public content of release records. */
@@ -75,28 +76,24 @@ final class ReleaseTransitions {
     /** Returns whether the ledger, not just a row, shows that these files were approved for this time. */
     static boolean isApproved(Ledger ledger, Release release, ModelFiles files, Instant due) {
         return findTransitions(ledger, release, State.APPROVED)
-                .anyMatch(members -> members.path("files").asText().equals(files.hash())
-                        && members.path("effective").asText().equals(due.toString()));
+                .anyMatch(members -> members.text("files").equals(files.hash())
+                        && members.text("effective").equals(due.toString()));
     }
 
     /** Returns whether the ledger shows that a migration was approved for this time and mapping. */
     static boolean isMigrationApproved(Ledger ledger, Release release, Instant migration) {
         JsonNode renamed = JSON.valueToTree(release.terms().renamed());
         return findTransitions(ledger, release, State.APPROVED)
-                        .anyMatch(members -> members.path("migration").asText().equals(migration.toString()))
+                        .anyMatch(members -> members.text("migration").equals(migration.toString()))
                 && findTransitions(ledger, release, State.PROPOSED)
-                        .map(members -> members.path("renamed"))
+                        .map(proposal -> proposal.members().path("renamed"))
                         .anyMatch(members -> members.isEmpty() ? renamed.isEmpty() : members.equals(renamed));
     }
 
-    private static Stream<JsonNode> findTransitions(Ledger ledger, Release release, State state) {
+    private static Stream<ParsedTransition> findTransitions(Ledger ledger, Release release, State state) {
         return release.step(state).flatMap(Step::leaf).stream()
-                .flatMap(leaf -> readRecord(ledger, leaf).path("transitions").valueStream())
-                .filter(members -> members.path("type").asText().equals(ReleaseTransaction.transitionType(state))
-                        && members.path("enactment").asText().equals(release.id()));
-    }
-
-    private static JsonNode readRecord(Ledger ledger, long leaf) {
-        return JsonCodec.parseRecord(ledger.leaf(leaf));
+                .flatMap(leaf -> new ParsedRecord(ledger.leaf(leaf)).publicTransitions())
+                .filter(members -> members.type().equals(ReleaseTransaction.transitionType(state))
+                        && members.text("enactment").equals(release.id()));
     }
 }

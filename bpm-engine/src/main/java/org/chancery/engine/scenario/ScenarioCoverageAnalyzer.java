@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelXmlParser;
 import org.chancery.engine.ScenarioService.Coverage;
 import org.chancery.engine.ScenarioService.Part;
-import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.gate.ParsedRecord;
+import org.chancery.engine.gate.ParsedTransition;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.chancery.engine.model.graph.BpmnNode;
 import org.chancery.engine.sandbox.SandboxEngine;
-import org.chancery.ledger.Leaf;
 import org.w3c.dom.Element;
 
 /** Computes which elements, flows and rules of a set of files the records of a ledger cover. */
@@ -79,29 +79,27 @@ final class ScenarioCoverageAnalyzer {
     Coverage covered(SandboxEngine engine, long from) {
         return new Coverage(LongStream.range(from, engine.ledger().head().size())
                 .mapToObj(engine.ledger()::leaf)
-                .flatMap(leaf -> reachedKeys(leaf, engine.readPrivatePart(leaf)).stream())
+                .flatMap(leaf -> reachedKeys(new ParsedRecord(leaf, engine::readPrivatePart)).stream())
                 .map(parts::get)
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet()));
     }
 
     /** Also reads the private part, which holds oversized transition lists and withheld rule matches. */
-    private static List<List<String>> reachedKeys(Leaf leaf, Optional<PrivatePart> part) {
-        JsonNode record = JsonCodec.parseRecord(leaf);
-        JsonNode details = JsonCodec.parse(part.map(PrivatePart::details).orElse(new byte[0]));
-        JsonNode withheld = JsonCodec.parse(part.map(PrivatePart::withheld).orElse(new byte[0]));
-        JsonNode transitions = details.isArray() ? details : record.path("transitions");
+    private static List<List<String>> reachedKeys(ParsedRecord record) {
+        IntFunction<JsonNode> withheld = record.withheld();
+        List<ParsedTransition> transitions = record.transitions();
         List<List<String>> keys = new ArrayList<>();
         for (int i = 0; i < transitions.size(); i++) {
-            JsonNode transition = transitions.get(i);
-            if (REACHING.contains(transition.path("type").asText())) {
+            ParsedTransition transition = transitions.get(i);
+            if (REACHING.contains(transition.type())) {
                 String model =
-                        transition.path("model").asText(record.path("model").asText());
-                keys.add(List.of(model, transition.path("element").asText()));
-                transition.path("flows").forEach(flow -> keys.add(List.of(model, flow.asText())));
+                        transition.inherited("model");
+                keys.add(List.of(model, transition.text("element")));
+                transition.members().path("flows").forEach(flow -> keys.add(List.of(model, flow.asText())));
             }
-            JsonNode decision = transition.path("decision");
-            (decision.has("rules") ? decision : withheld.path(Integer.toString(i)))
+            JsonNode decision = transition.members().path("decision");
+            (decision.has("rules") ? decision : withheld.apply(i))
                     .path("rules")
                     .forEach(rule -> keys.add(List.of(decision.path("model").asText(), rule.asText())));
         }

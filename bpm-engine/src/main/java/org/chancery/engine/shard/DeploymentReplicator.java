@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.register.RegisterRepository;
@@ -59,7 +60,7 @@ final class DeploymentReplicator {
     }
 
     private static boolean isDeployment(Leaf leaf) {
-        return ShardReplica.parseJson(leaf.publicPart()).path("kind").asText().equals("deployment");
+        return JsonCodec.parseRecord(leaf).path("kind").asText().equals("deployment");
     }
 
     private synchronized boolean replicate(ShardReplica main, long index) {

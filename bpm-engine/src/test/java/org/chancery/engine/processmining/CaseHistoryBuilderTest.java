@@ -18,6 +18,7 @@ import org.chancery.engine.CaseHistory.ActivityRun;
 import org.chancery.engine.CaseHistory.Kind;
 import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.ProcessMiningService.Analysis;
+import org.chancery.engine.gate.ParsedTransition;
 import org.junit.jupiter.api.Test;
 
 /** Test records are comma-separated transitions, each with a type, an element and NAME=VALUE members. */
