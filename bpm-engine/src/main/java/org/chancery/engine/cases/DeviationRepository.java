@@ -59,8 +59,7 @@ final class DeviationRepository {
 
     Optional<Confirmed> findConfirmation(FindingRef deviation) {
         return registers
-                .find(CONFIRMED, legacyKey(deviation))
-                .or(() -> registers.find(CONFIRMED, fingerprintKey(deviation)))
+                .find(CONFIRMED, key(deviation))
                 .map(JsonCodec::readStrings)
                 .map(value -> new Confirmed(toPerson(value), Integer.parseInt(value.get("number"))));
     }
@@ -74,25 +73,11 @@ final class DeviationRepository {
     boolean confirm(FindingRef deviation, int number, Person by) {
         return findConfirmation(deviation).isEmpty()
                 && registers.putIfAbsent(
-                        CONFIRMED, fingerprintKey(deviation), toJson(by, "number", String.valueOf(number)));
+                        CONFIRMED, key(deviation), toJson(by, "number", String.valueOf(number)));
     }
 
-    /** Returns the key for reasons. Those that predate fingerprints keep their shared legacy key. */
     private String key(FindingRef deviation) {
-        String legacy = legacyKey(deviation);
-        return registers.find(REASONS, legacy + " 0").isPresent() ? legacy : fingerprintKey(deviation);
-    }
-
-    /** Returns the pre-fingerprint key, which applies to all findings with the same entry, element and code. */
-    private String legacyKey(FindingRef deviation) {
-        return key(deviation, deviation.element() + "\n" + deviation.code());
-    }
-
-    private String fingerprintKey(FindingRef deviation) {
-        return key(deviation, deviation.element() + "\n" + deviation.code() + "\n" + deviation.mark());
-    }
-
-    private String key(FindingRef deviation, String name) {
+        String name = deviation.element() + "\n" + deviation.code() + "\n" + deviation.mark();
         return caseNumber + " " + deviation.leaf() + " " + RecordDigests.hash(name.getBytes(StandardCharsets.UTF_8));
     }
 
