@@ -117,13 +117,7 @@ final class CaseReplayer {
 
     /** Reports a failure. A stack overflow is caused by deeply nested input; other JVM errors stop the checker. */
     private void onCheckerFailure(RecordStep step, Throwable failure) {
-        findings.add(
-                CheckerFinding.Kind.NOT_JUDGED,
-                step.leaf(),
-                step.number(),
-                step.element(),
-                "judge-failed",
-                CheckerErrorDetails.details(failure));
+        findings.add(CheckerFinding.Kind.NOT_JUDGED, step, "judge-failed", CheckerErrorDetails.details(failure));
         stopCheckingFrom(step.leaf());
         detectEnd(step);
     }

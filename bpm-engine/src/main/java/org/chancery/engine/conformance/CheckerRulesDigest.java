@@ -8,9 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,12 +82,8 @@ final class CheckerRulesDigest {
     }
 
     private static String digest(Map<String, String> parts) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            parts.forEach((name, text) -> digest.update((name + " " + text + "\n").getBytes(StandardCharsets.UTF_8)));
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        StringBuilder lines = new StringBuilder();
+        parts.forEach((name, text) -> lines.append(name + " " + text + "\n"));
+        return VerifiedModelCache.hash(lines.toString().getBytes(StandardCharsets.UTF_8));
     }
 }

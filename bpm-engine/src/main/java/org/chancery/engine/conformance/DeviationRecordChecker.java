@@ -1,5 +1,6 @@
 package org.chancery.engine.conformance;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,31 +42,13 @@ final class DeviationRecordChecker {
     void check(RecordStep step) {
         Optional<String> violation = findViolation(step);
         if (violation.filter(code -> isUncheckable(code, step)).isPresent()) {
-            findings.add(
-                    CheckerFinding.Kind.NOT_JUDGED,
-                    step.leaf(),
-                    step.number(),
-                    step.element(),
-                    "record-unseen",
-                    referenceDetails(step));
+            findings.add(CheckerFinding.Kind.NOT_JUDGED, step, "record-unseen", referenceDetails(step));
         } else if (violation.isPresent()) {
             findings.addDeviation(step, step.element(), violation.get(), referenceDetails(step));
         } else if (step.type().equals(PROPOSED)) {
-            findings.add(
-                    CheckerFinding.Kind.PROPOSED,
-                    step.leaf(),
-                    step.number(),
-                    step.element(),
-                    PROPOSED,
-                    proposalDetails(step));
+            findings.add(CheckerFinding.Kind.PROPOSED, step, PROPOSED, proposalDetails(step));
         } else {
-            findings.add(
-                    CheckerFinding.Kind.RECORDED,
-                    step.leaf(),
-                    step.number(),
-                    step.element(),
-                    RECORDED,
-                    confirmationDetails(step));
+            findings.add(CheckerFinding.Kind.RECORDED, step, RECORDED, confirmationDetails(step));
         }
     }
 
@@ -177,42 +160,27 @@ final class DeviationRecordChecker {
         return Map.of("of", number(step, "of"), "what", step.text("code"));
     }
 
+    private static Map<String, String> reasonDetails(RecordStep step) {
+        Map<String, String> details = new HashMap<>(referenceDetails(step));
+        details.put("mark", step.text("mark"));
+        details.put("ground", step.text("ground"));
+        return details;
+    }
+
     private static Map<String, String> proposalDetails(RecordStep step) {
         RecordStep.StepActor actor = step.actor().orElseThrow();
-        return Map.of(
-                "of",
-                number(step, "of"),
-                "what",
-                step.text("code"),
-                "mark",
-                step.text("mark"),
-                "ground",
-                step.text("ground"),
-                "organisation",
-                actor.organisation(),
-                "role",
-                step.text("role"),
-                "key",
-                actor.key());
+        Map<String, String> details = reasonDetails(step);
+        details.putAll(Map.of("organisation", actor.organisation(), "role", step.text("role"), "key", actor.key()));
+        return details;
     }
 
     private Map<String, String> confirmationDetails(RecordStep step) {
         Map<String, String> proposal = proposalOf(step).orElseThrow().details();
-        return Map.of(
-                "of",
-                number(step, "of"),
-                "what",
-                step.text("code"),
-                "mark",
-                step.text("mark"),
-                "ground",
-                step.text("ground"),
-                "proposal",
-                number(step, "proposal"),
-                "proposer",
-                proposal.get("organisation") + " " + proposal.get("role"),
-                "confirmer",
-                step.actor().orElseThrow().organisation() + " " + step.text("role"));
+        Map<String, String> details = reasonDetails(step);
+        details.put("proposal", number(step, "proposal"));
+        details.put("proposer", proposal.get("organisation") + " " + proposal.get("role"));
+        details.put("confirmer", step.actor().orElseThrow().organisation() + " " + step.text("role"));
+        return details;
     }
 
     private static String number(RecordStep step, String member) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Re-evaluates a decision from its recorded inputs (DMN 1.3 chapter 8.2.11, hit policies). */
@@ -107,12 +108,8 @@ public final class DmnEvaluator {
         return outputs;
     }
 
-    private interface Computation {
-        ExpressionResult compute(String text);
-    }
-
-    private static ExpressionResult feelOnly(ModelExpression expression, Computation computation) {
-        return expression.isFeel() ? computation.compute(expression.text()) : ExpressionResult.unknown("language");
+    private static ExpressionResult feelOnly(ModelExpression expression, Function<String, ExpressionResult> feel) {
+        return expression.isFeel() ? feel.apply(expression.text()) : ExpressionResult.unknown("language");
     }
 
     /** Returns one output of the decision: the aggregate, the single value or the list of values. */

@@ -41,6 +41,11 @@ final class FindingCollector {
         }
     }
 
+    /** Adds a finding at the step's own element. */
+    void add(CheckerFinding.Kind kind, RecordStep step, String code, Map<String, String> details) {
+        add(kind, step.leaf(), step.number(), step.element(), code, details);
+    }
+
     /** Creates a deviation without adding it. */
     CheckerFinding newDeviation(RecordStep step, String element, String code, Map<String, String> details) {
         return new CheckerFinding(
