@@ -55,7 +55,7 @@ final class HistoryAnnotator implements HistoryEventHandler {
             case HistoricIdentityLinkLogEventEntity link -> annotateAssignment(transaction, link);
             case HistoricIncidentEventEntity incident -> annotateIncident(transaction, incident);
             case HistoricJobLogEvent job
-            when isOfType(job, HistoryEventTypes.JOB_FAIL) ->
+            when job.isEventOfType(HistoryEventTypes.JOB_FAIL) ->
                 transaction.annotate(newTransition("job-failed", job, now())
                         .atElement(job.getActivityId())
                         .with("retries", job.getJobRetries()));
@@ -69,8 +69,8 @@ final class HistoryAnnotator implements HistoryEventHandler {
     }
 
     private void annotateActivity(GateTransaction transaction, HistoricActivityInstanceEventEntity event) {
-        boolean start = isOfType(event, HistoryEventTypes.ACTIVITY_INSTANCE_START);
-        if (start || isOfType(event, HistoryEventTypes.ACTIVITY_INSTANCE_END)) {
+        boolean start = event.isEventOfType(HistoryEventTypes.ACTIVITY_INSTANCE_START);
+        if (start || event.isEventOfType(HistoryEventTypes.ACTIVITY_INSTANCE_END)) {
             String type = start ? "started" : event.isCanceled() ? "cancelled" : "completed";
             String form = start || event.isCanceled()
                     ? null
@@ -82,7 +82,7 @@ final class HistoryAnnotator implements HistoryEventHandler {
                     .withInstance(event.getActivityInstanceId())
                     .withScope(event.getParentActivityInstanceId())
                     .with("form", form));
-        } else if (isOfType(event, HistoryEventTypes.ACTIVITY_INSTANCE_MIGRATE)) {
+        } else if (event.isEventOfType(HistoryEventTypes.ACTIVITY_INSTANCE_MIGRATE)) {
             transaction.annotate(newTransition("moved", event, now())
                     .atElement(event.getActivityId())
                     .withInstance(event.getActivityInstanceId())
@@ -91,8 +91,8 @@ final class HistoryAnnotator implements HistoryEventHandler {
     }
 
     private void annotateProcess(GateTransaction transaction, HistoricProcessInstanceEventEntity event) {
-        boolean start = isOfType(event, HistoryEventTypes.PROCESS_INSTANCE_START);
-        if (start || isOfType(event, HistoryEventTypes.PROCESS_INSTANCE_END)) {
+        boolean start = event.isEventOfType(HistoryEventTypes.PROCESS_INSTANCE_START);
+        if (start || event.isEventOfType(HistoryEventTypes.PROCESS_INSTANCE_END)) {
             boolean cancelled = event.getState() != null && event.getState().contains("TERMINATED");
             String type = start ? "started" : cancelled ? "cancelled" : "completed";
             transaction.annotate(newTransition(type, event, start ? event.getStartTime() : event.getEndTime())
@@ -120,8 +120,8 @@ final class HistoryAnnotator implements HistoryEventHandler {
      * handlers cannot delete.
      */
     private void annotateVariable(GateTransaction transaction, HistoricVariableUpdateEventEntity event) {
-        boolean changed = isOfType(event, HistoryEventTypes.VARIABLE_INSTANCE_CREATE)
-                || isOfType(event, HistoryEventTypes.VARIABLE_INSTANCE_UPDATE);
+        boolean changed = event.isEventOfType(HistoryEventTypes.VARIABLE_INSTANCE_CREATE)
+                || event.isEventOfType(HistoryEventTypes.VARIABLE_INSTANCE_UPDATE);
         if (!changed || event.getProcessDefinitionId() == null) {
             return;
         }
@@ -178,7 +178,7 @@ final class HistoryAnnotator implements HistoryEventHandler {
             return;
         }
         Optional<Actor> actor = ActorContext.current();
-        boolean added = isOfType(event, HistoryEventTypes.IDENTITY_LINK_ADD);
+        boolean added = event.isEventOfType(HistoryEventTypes.IDENTITY_LINK_ADD);
         boolean self = actor.map(Actor::personId).equals(Optional.ofNullable(event.getUserId()));
         String type = !added ? "released" : self ? "claimed" : "assigned";
         TaskEntity task = Context.getCommandContext().getTaskManager().findTaskById(event.getTaskId());
@@ -189,9 +189,9 @@ final class HistoryAnnotator implements HistoryEventHandler {
     }
 
     private void annotateIncident(GateTransaction transaction, HistoricIncidentEventEntity event) {
-        boolean opened = isOfType(event, HistoryEventTypes.INCIDENT_CREATE);
-        boolean closed = isOfType(event, HistoryEventTypes.INCIDENT_RESOLVE)
-                || isOfType(event, HistoryEventTypes.INCIDENT_DELETE);
+        boolean opened = event.isEventOfType(HistoryEventTypes.INCIDENT_CREATE);
+        boolean closed = event.isEventOfType(HistoryEventTypes.INCIDENT_RESOLVE)
+                || event.isEventOfType(HistoryEventTypes.INCIDENT_DELETE);
         if (event.getProcessDefinitionId() != null && (opened || closed)) {
             transaction.annotate(newTransition(opened ? "incident" : "incident-resolved", event, now())
                     .atElement(event.getActivityId())
@@ -224,9 +224,5 @@ final class HistoryAnnotator implements HistoryEventHandler {
 
     private static Date now() {
         return ClockUtil.getCurrentTime();
-    }
-
-    private static boolean isOfType(HistoryEvent event, HistoryEventTypes type) {
-        return event.isEventOfType(type);
     }
 }

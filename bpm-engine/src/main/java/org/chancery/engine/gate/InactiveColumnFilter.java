@@ -53,7 +53,7 @@ final class InactiveColumnFilter {
                 .collect(Collectors.joining(", "));
         try (PreparedStatement update = connection.prepareStatement(
                 "update " + table.name() + " set " + assignments + " where " + table.keyPredicate())) {
-            RowImageCollector.bindKey(table, update, image.key(), 1);
+            table.bindKey(update, image.key(), 1);
             update.executeUpdate();
         }
     }

@@ -8,6 +8,7 @@ import org.operaton.bpm.dmn.engine.DmnDecision;
 import org.operaton.bpm.dmn.engine.impl.DmnDecisionTableImpl;
 import org.operaton.bpm.engine.impl.form.FormDefinition;
 import org.operaton.bpm.engine.impl.interceptor.CommandContext;
+import org.operaton.bpm.engine.impl.persistence.deploy.cache.DeploymentCache;
 import org.operaton.bpm.engine.impl.persistence.entity.OperatonFormDefinitionEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.operaton.bpm.engine.impl.task.TaskDefinition;
@@ -30,22 +31,12 @@ final class ModelHashCache {
 
     Model process(CommandContext context, String definitionId) {
         return models.computeIfAbsent(
-                definitionId,
-                id -> toModel(
-                        context,
-                        context.getProcessEngineConfiguration()
-                                .getDeploymentCache()
-                                .findDeployedProcessDefinitionById(id)));
+                definitionId, id -> toModel(context, deployed(context).findDeployedProcessDefinitionById(id)));
     }
 
     Model decision(CommandContext context, String definitionId) {
         return models.computeIfAbsent(
-                definitionId,
-                id -> toModel(
-                        context,
-                        context.getProcessEngineConfiguration()
-                                .getDeploymentCache()
-                                .findDeployedDecisionDefinitionById(id)));
+                definitionId, id -> toModel(context, deployed(context).findDeployedDecisionDefinitionById(id)));
     }
 
     /**
@@ -58,25 +49,19 @@ final class ModelHashCache {
 
     /** Returns the names of the facts that records of this process publish. */
     Set<String> publicFacts(CommandContext context, String definitionId) {
-        return PublicFacts.of(context.getProcessEngineConfiguration()
-                .getDeploymentCache()
-                .findDeployedProcessDefinitionById(definitionId));
+        return PublicFacts.of(deployed(context).findDeployedProcessDefinitionById(definitionId));
     }
 
     /** Returns the decision table; empty if the decision uses other logic. */
     Optional<DmnDecisionTableImpl> table(CommandContext context, String definitionId) {
-        Object decision = context.getProcessEngineConfiguration()
-                .getDeploymentCache()
-                .findDeployedDecisionDefinitionById(definitionId);
+        Object decision = deployed(context).findDeployedDecisionDefinitionById(definitionId);
         return decision instanceof DmnDecision known && known.getDecisionLogic() instanceof DmnDecisionTableImpl table
                 ? Optional.of(table)
                 : Optional.empty();
     }
 
     private static Optional<String> findFormHash(CommandContext context, String definitionId, String element) {
-        ProcessDefinitionEntity process = context.getProcessEngineConfiguration()
-                .getDeploymentCache()
-                .findDeployedProcessDefinitionById(definitionId);
+        ProcessDefinitionEntity process = deployed(context).findDeployedProcessDefinitionById(definitionId);
         TaskDefinition task = process.getTaskDefinitions().get(element);
         boolean start =
                 process.getInitial() != null && process.getInitial().getId().equals(element);
@@ -103,5 +88,9 @@ final class ModelHashCache {
                 definition.getKey(),
                 definition.getVersion(),
                 hash(context, definition.getDeploymentId(), definition.getResourceName()));
+    }
+
+    private static DeploymentCache deployed(CommandContext context) {
+        return context.getProcessEngineConfiguration().getDeploymentCache();
     }
 }

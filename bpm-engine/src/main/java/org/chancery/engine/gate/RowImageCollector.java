@@ -108,11 +108,7 @@ final class RowImageCollector {
             List<Object[]> keys = new ArrayList<>();
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
-                    Object[] key = new Object[table.key().size()];
-                    for (int i = 0; i < key.length; i++) {
-                        key[i] = table.kind(table.key().get(i)).read(rows, i + 1);
-                    }
-                    keys.add(key);
+                    keys.add(table.readKey(rows));
                 }
             }
             return keys;
@@ -124,7 +120,7 @@ final class RowImageCollector {
             throws SQLException {
         try (PreparedStatement change = connection.prepareStatement(sql)) {
             parameters.bind(1, setParameters, change, 1);
-            bindKey(table, change, key, setParameters + 1);
+            table.bindKey(change, key, setParameters + 1);
             if (change.executeUpdate() != 1) {
                 throw new SQLException("A locked row vanished: " + table.name() + " " + table.formatKey(key));
             }
@@ -138,7 +134,7 @@ final class RowImageCollector {
         }
         String sql = "SELECT " + String.join(", ", names) + " FROM " + table.name() + " WHERE " + table.keyPredicate();
         try (PreparedStatement query = connection.prepareStatement(sql)) {
-            bindKey(table, query, key, 1);
+            table.bindKey(query, key, 1);
             try (ResultSet row = query.executeQuery()) {
                 row.next();
                 Object[] values = new Object[columns.length];
@@ -147,13 +143,6 @@ final class RowImageCollector {
                 }
                 return values;
             }
-        }
-    }
-
-    static void bindKey(TableDefinition table, PreparedStatement statement, Object[] key, int first)
-            throws SQLException {
-        for (int i = 0; i < key.length; i++) {
-            table.kind(table.key().get(i)).bind(statement, first + i, key[i]);
         }
     }
 

@@ -148,7 +148,7 @@ public final class EngineNode implements Engine {
                 ModelCacheWarmer.warmUp(settings, components.models());
             }
             components.prefetcher().start();
-            integrity = DefaultIntegrityService.open(
+            integrity = new DefaultIntegrityService(
                     config,
                     ledger,
                     database,

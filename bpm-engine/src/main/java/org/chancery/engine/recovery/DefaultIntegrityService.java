@@ -31,32 +31,13 @@ public final class DefaultIntegrityService implements IntegrityService, AutoClos
     private final RecoveryCoordinator recovery;
     private final RestorationService restorations;
 
-    private DefaultIntegrityService(
-            String node,
-            IntegrityScanner scanner,
-            Optional<StateHashExchange> peers,
-            Optional<StateSnapshotWriter> snapshots,
-            Optional<LeaderEligibilityMonitor> eligibility,
-            CommitGate gate,
-            RecoveryCoordinator recovery,
-            RestorationService restorations) {
-        this.node = node;
-        this.scanner = scanner;
-        this.peers = peers;
-        this.snapshots = snapshots;
-        this.eligibility = eligibility;
-        this.gate = gate;
-        this.recovery = recovery;
-        this.restorations = restorations;
-    }
-
     /**
      * Starts scanning on a background thread.
      *
      * @param database the ungated database
      * @param onSnapshot called when {@link #latestSnapshot()} changes; must not block
      */
-    public static DefaultIntegrityService open(
+    public DefaultIntegrityService(
             EngineConfig config,
             Ledger ledger,
             DataSource database,
@@ -64,19 +45,23 @@ public final class DefaultIntegrityService implements IntegrityService, AutoClos
             RecoveryCoordinator recovery,
             RestorationService restorations,
             Runnable onSnapshot) {
+        this.node = config.nodeId();
+        this.gate = gate;
+        this.recovery = recovery;
+        this.restorations = restorations;
         TimerSettings timers = config.timers();
-        IntegrityScanner scanner = new IntegrityScanner(
+        scanner = new IntegrityScanner(
                 ledger,
                 database,
                 gate,
                 config.clock(),
                 config.stateDirectory().map(LedgerStateStore::fileIn),
                 timers.integrityScan());
-        Optional<StateHashExchange> peers = ledger.messaging()
+        peers = ledger.messaging()
                 .map(members -> new StateHashExchange(
                         members, scanner::recentHashes, config.clock(), timers.stateComparison()));
         Optional<PendingRestorationFile> note = config.stateDirectory().map(PendingRestorationFile::new);
-        Optional<StateSnapshotWriter> snapshots = createSnapshotWriter(config, ledger);
+        snapshots = createSnapshotWriter(config, ledger);
         scanner.start(
                 () -> {
                     note.ifPresent(pending -> pending.recordPending(restorations::recordByOperator));
@@ -87,12 +72,10 @@ public final class DefaultIntegrityService implements IntegrityService, AutoClos
                     writer.submit(frozen);
                     onSnapshot.run();
                 })));
-        Optional<LeaderEligibilityMonitor> eligibility = ledger.messaging()
+        eligibility = ledger.messaging()
                 .map(members -> LeaderEligibilityMonitor.start(
                         members, recovery.candidacy(), () -> scanner.findings().count() > 0));
-        return new DefaultIntegrityService(
-                config.nodeId(), scanner, peers, snapshots, eligibility, gate, recovery, restorations);
-    }
+        }
 
     /** Snapshots are only for peers, since this node has its own ledger state. */
     private static Optional<StateSnapshotWriter> createSnapshotWriter(EngineConfig config, Ledger ledger) {

@@ -17,8 +17,6 @@ import javax.sql.DataSource;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.StateHash;
 import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.rowimage.GatedSchema;
-import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.ledger.Ledger;
 import org.h2.mvstore.MVStoreException;
 import org.slf4j.Logger;
@@ -119,7 +117,9 @@ public final class IntegrityScanner implements AutoCloseable {
         while (!stopped) {
             try {
                 if (state == null || state.isClosed()) {
-                    state = openState();
+                    LedgerStateStore opened = LedgerStateStore.open(ledger, gate.schema(), database, file);
+                    onStateOpened.accept(opened);
+                    state = opened;
                 }
                 if (altered) {
                     state.reset();
@@ -147,16 +147,6 @@ public final class IntegrityScanner implements AutoCloseable {
             } finally {
                 state.close();
             }
-        }
-    }
-
-    private LedgerStateStore openState() throws SQLException {
-        try (Connection connection = database.getConnection()) {
-            List<TableDefinition> markerTables = GatedSchema.loadMarkerTables(connection);
-            connection.rollback();
-            LedgerStateStore store = new LedgerStateStore(ledger, gate.schema(), markerTables, file);
-            onStateOpened.accept(store);
-            return store;
         }
     }
 

@@ -1,12 +1,18 @@
 package org.chancery.engine.recovery;
 
+import static org.chancery.engine.json.JsonCodec.JSON;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.chancery.engine.gate.LedgerRecordFactory;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.RowImage.Change;
+import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -40,7 +46,7 @@ final class LeafImageDecoder {
         Leaf leaf = ledger.leaf(index);
         List<RowImage> images = new ArrayList<>();
         if (leaf.privatePart().length > 0) {
-            PrivatePart part = decrypt(leaf);
+            PrivatePart part = decrypt(ledger, schema, leaf);
             images.addAll(part.images());
             part.cases().forEach(number -> images.add(insertImage(cases, Map.of("CASE_", number, "LEAF_", index))));
         }
@@ -50,15 +56,47 @@ final class LeafImageDecoder {
                         "LEAF_", index,
                         "RECORD_", leaf.id().toString(),
                         "TERM_", leaf.term(),
-                        "KIND_", ReplayHeader.parse(leaf).kind())));
+                        "KIND_", readKind(leaf))));
         return images;
     }
 
-    private PrivatePart decrypt(Leaf leaf) {
+    static PrivatePart decrypt(Ledger ledger, GatedSchema schema, Leaf leaf) {
         try {
             return PrivatePart.decode(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), schema);
         } catch (IllegalArgumentException | LedgerException.Unreadable e) {
             throw LedgerDivergenceException.unreadable(leaf.index(), e);
+        }
+    }
+
+    /** Returns a record's kind, after checking that this release supports its format and schema. */
+    static String readKind(Leaf leaf) {
+        try {
+            JsonNode root = JSON.readTree(leaf.publicPart());
+            int version = root == null ? 0 : root.path("v").asInt();
+            if (version > LedgerRecordFactory.VERSION) {
+                throw LedgerDivergenceException.newerFormat(leaf.index());
+            }
+            if (root == null
+                    || version != LedgerRecordFactory.VERSION
+                    || !root.path("kind").isTextual()) {
+                throw new IOException("it is not a record of version " + LedgerRecordFactory.VERSION);
+            }
+            String kind = root.path("kind").asText();
+            if (kind.equals("schema") || kind.equals("genesis")) {
+                root.path("transitions").forEach(transition -> requireSupportedSchema(leaf, transition));
+            }
+            return kind;
+        } catch (IOException e) {
+            throw LedgerDivergenceException.unreadable(leaf.index(), e);
+        }
+    }
+
+    private static void requireSupportedSchema(Leaf leaf, JsonNode transition) {
+        int version = transition.path("to").asInt();
+        if (transition.has("to")
+                && !SchemaVersions.BUNDLED.supports(
+                        version, transition.path("hash").asText())) {
+            throw LedgerDivergenceException.unknownSchema(leaf.index(), version);
         }
     }
 

@@ -16,7 +16,6 @@ import org.chancery.engine.rowimage.RowImage;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.LedgerException;
 
 /** Applies the leaves that a database lacks, in log order, each atomically with its marker. Idempotent. */
 final class LeafReplayer {
@@ -110,15 +109,15 @@ final class LeafReplayer {
             if (marked.contains(leaf.index())) {
                 continue; // its commit succeeded although it was reported as failed
             }
-            ReplayHeader part = ReplayHeader.parse(leaf);
+            String kind = LeafImageDecoder.readKind(leaf);
             Optional<PrivatePart> decoded =
-                    leaf.privatePart().length > 0 ? Optional.of(decrypt(leaf)) : Optional.empty();
+                    leaf.privatePart().length > 0 ? Optional.of(LeafImageDecoder.decrypt(ledger, schema, leaf)) : Optional.empty();
             // Marker first: a commit on a broken connection may still be in flight. The conflict then fails this
             // attempt here, instead of looking like a divergence, and the retry finds the marker.
             LeafMarkerRepository.insert(
                     connection,
                     new AppendResult(leaf.id(), leaf.index(), leaf.term()),
-                    part.kind(),
+                    kind,
                     decoded.map(PrivatePart::cases).orElse(List.of()));
             List<RowImage> images = decoded.map(PrivatePart::images).orElse(List.of());
             applier.apply(leaf.index(), images);
@@ -126,13 +125,5 @@ final class LeafReplayer {
         }
         connection.commit();
         leaves.forEach(leaf -> applied.add(leaf.index()));
-    }
-
-    private PrivatePart decrypt(Leaf leaf) {
-        try {
-            return PrivatePart.decode(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), schema);
-        } catch (IllegalArgumentException | LedgerException.Unreadable e) {
-            throw LedgerDivergenceException.unreadable(leaf.index(), e);
-        }
     }
 }

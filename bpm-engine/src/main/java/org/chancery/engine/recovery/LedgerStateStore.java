@@ -3,6 +3,8 @@ package org.chancery.engine.recovery;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -15,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import javax.sql.DataSource;
 import org.chancery.engine.StateHash;
 import org.chancery.engine.rowimage.CanonicalRowCodec;
 import org.chancery.engine.rowimage.GatedSchema;
@@ -91,6 +94,16 @@ final class LedgerStateStore implements AutoCloseable {
         all.forEach(table -> tables.put(table.name(), new HashedTable(table, this.file.map(table.name()))));
         if (!resume()) {
             reset();
+        }
+    }
+
+    /** Opens the state with the marker tables of a live database. */
+    static LedgerStateStore open(Ledger ledger, GatedSchema schema, DataSource database, Optional<Path> file)
+            throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            List<TableDefinition> markerTables = GatedSchema.loadMarkerTables(connection);
+            connection.rollback();
+            return new LedgerStateStore(ledger, schema, markerTables, file);
         }
     }
 

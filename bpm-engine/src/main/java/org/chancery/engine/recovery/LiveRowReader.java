@@ -52,12 +52,9 @@ final class LiveRowReader {
     private static void bind(
             PreparedStatement query, TableDefinition table, List<Object[]> keys, int from, int batchSize)
             throws SQLException {
-        int next = 1;
         for (int i = 0; i < batchSize; i++) {
             Object[] key = keys.get(Math.min(from + i, keys.size() - 1));
-            for (int part = 0; part < key.length; part++) {
-                table.kind(table.key().get(part)).bind(query, next++, key[part]);
-            }
+            table.bindKey(query, key, 1 + i * key.length);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.function.Consumer;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RowRestoration;
 import org.slf4j.Logger;
@@ -39,13 +40,17 @@ public final class PendingRestorationFile {
         }
     }
 
-    /** Records the pending restoration and deletes the file. If recording is rejected, the next call retries. */
-    public void recordPending(Recorder recorder) {
+    /**
+     * Records the pending restoration and deletes the file. If recording is rejected, the next call retries.
+     *
+     * @param recorder records a restoration in the ledger; must be idempotent
+     */
+    public void recordPending(Consumer<RowRestoration> recorder) {
         if (isEmpty()) {
             return;
         }
         try {
-            recorder.record(JSON.readValue(file.toFile(), RowRestoration.class));
+            recorder.accept(JSON.readValue(file.toFile(), RowRestoration.class));
             Files.delete(file);
         } catch (EngineException rejected) {
             LOG.debug("The restoration cannot be recorded in the ledger yet", rejected);
@@ -61,11 +66,5 @@ public final class PendingRestorationFile {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Records a restoration in the ledger. Idempotent. */
-    @FunctionalInterface
-    public interface Recorder {
-        void record(RowRestoration restoration);
     }
 }

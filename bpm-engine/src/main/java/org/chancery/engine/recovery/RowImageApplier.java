@@ -54,9 +54,7 @@ final class RowImageApplier implements AutoCloseable {
             table.kind(image.columns()[i]).bind(statement, next++, image.values()[i]);
         }
         if (image.change() != RowImage.Change.INSERT) {
-            for (int i = 0; i < image.key().length; i++) {
-                table.kind(table.key().get(i)).bind(statement, next++, image.key()[i]);
-            }
+            table.bindKey(statement, image.key(), next);
         }
         return statement.executeUpdate();
     }

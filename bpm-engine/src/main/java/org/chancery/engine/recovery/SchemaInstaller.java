@@ -152,8 +152,7 @@ public final class SchemaInstaller {
     static void deleteAllRows(Connection connection, GatedSchema schema) throws SQLException {
         List<String> tables = new ArrayList<>(
                 schema.tables().stream().map(TableDefinition::name).toList());
-        tables.add("CH_LEAF");
-        tables.add("CH_LEAF_CASE");
+        tables.addAll(LeafMarkerRepository.TABLES);
         try (Statement statement = connection.createStatement()) {
             if (ForeignKeySuspension.isTransactional(
                     connection)) { // PostgreSQL's truncate is fast at any size, and transactional
@@ -168,12 +167,8 @@ public final class SchemaInstaller {
 
     private static List<String> operatonStatements(String product) {
         return SchemaVersions.BUNDLED.toBaseline(PARTS.stream()
-                .flatMap(part -> readScript(OPERATON + "activiti." + product + ".create." + part + ".sql").stream())
+                .flatMap(part -> SqlScript.read(OPERATON + "activiti." + product + ".create." + part + ".sql").stream())
+                .flatMap(List::stream)
                 .toList());
-    }
-
-    /** Returns the statements of a script; empty if it does not exist. */
-    private static List<String> readScript(String path) {
-        return SqlScript.read(path).orElse(List.of());
     }
 }

@@ -15,8 +15,6 @@ import javax.sql.DataSource;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.gate.AppliedLeafSet;
 import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.rowimage.GatedSchema;
-import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerStatus;
@@ -103,7 +101,7 @@ public final class SnapshotBootstrap {
         }
         // never overwrite another ledger's database that was configured by mistake
         new LedgerIdentityCheck(ledger, database, gate.appliedLeaves()).verify();
-        try (LedgerStateStore state = openLedgerState()) {
+        try (LedgerStateStore state = LedgerStateStore.open(ledger, gate.schema(), database, Optional.of(file))) {
             restoreFromSnapshots(state, transfer);
             if (isWorthLoading(applied, state.size())) {
                 loadDatabase(state);
@@ -126,14 +124,6 @@ public final class SnapshotBootstrap {
                 .filter(leader -> !leader.equals(members.self()))
                 .flatMap(leader -> transfer.sizes(leader).stream().findFirst())
                 .orElse(0L);
-    }
-
-    private LedgerStateStore openLedgerState() throws SQLException {
-        try (Connection connection = database.getConnection()) {
-            List<TableDefinition> markerTables = GatedSchema.loadMarkerTables(connection);
-            connection.rollback();
-            return new LedgerStateStore(ledger, gate.schema(), markerTables, Optional.of(file));
-        }
     }
 
     private void restoreFromSnapshots(LedgerStateStore state, Optional<StateSnapshotTransfer> transfer)

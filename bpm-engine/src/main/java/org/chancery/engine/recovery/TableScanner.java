@@ -79,11 +79,7 @@ final class TableScanner {
             query.setFetchSize(FETCH_SIZE);
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
-                    Object[] key = new Object[table.key().size()];
-                    for (int i = 0; i < key.length; i++) {
-                        key[i] = table.kind(table.key().get(i)).read(rows, i + 1);
-                    }
-                    visitor.accept(key);
+                    visitor.accept(table.readKey(rows));
                 }
             }
         }

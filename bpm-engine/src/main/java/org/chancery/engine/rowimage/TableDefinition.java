@@ -1,5 +1,8 @@
 package org.chancery.engine.rowimage;
 
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -62,6 +65,22 @@ public record TableDefinition(TableId id, String name, List<Column> columns, Lis
     /** The key's columns, comma separated, in key order. */
     public String keyColumns() {
         return key.stream().map(i -> columns.get(i).name()).collect(Collectors.joining(", "));
+    }
+
+    /** Binds a primary key to consecutive parameters, starting at {@code first}. */
+    public void bindKey(PreparedStatement statement, Object[] values, int first) throws SQLException {
+        for (int i = 0; i < values.length; i++) {
+            kind(key.get(i)).bind(statement, first + i, values[i]);
+        }
+    }
+
+    /** Reads a row that consists of the {@link #keyColumns}. */
+    public Object[] readKey(ResultSet row) throws SQLException {
+        Object[] values = new Object[key.size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = kind(key.get(i)).read(row, i + 1);
+        }
+        return values;
     }
 
     /** All columns, comma separated, in image order. */
