@@ -1,7 +1,6 @@
 package org.chancery.engine.model;
 
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,14 +14,14 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaPolicy.Days;
 import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.model.dom.BpmnDom;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /**
  * Parses and validates the properties of a {@link TemplateHandler}. Also rejects tasks that read the twin without a
  * purpose.
  */
-final class TemplateRule implements ModelRule {
+final class TemplateRule implements ModelRule.ElementRule {
 
     private static final Pattern CALL = Pattern.compile("[$#]\\{\\s*(\\w+)\\s*}");
     private static final String CODE = "[A-Za-z][\\w-]{0,39}";
@@ -40,12 +39,9 @@ final class TemplateRule implements ModelRule {
     }
 
     @Override
-    public Stream<Finding> check(ParsedDeployment files) {
-        return files.processes().stream()
-                .flatMap(file -> BpmnDom.walk(file.root())
-                        .flatMap(element -> findInvalidProperty(element).stream()
-                                .map(property ->
-                                        ModelRule.finding(file, element, "model.template." + property, Map.of()))));
+    public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element element) {
+        return findInvalidProperty(element).stream()
+                .map(property -> ModelRule.finding(file, element, "model.template." + property, Map.of()));
     }
 
     private static Optional<String> findInvalidProperty(Element element) {
@@ -60,15 +56,6 @@ final class TemplateRule implements ModelRule {
         } catch (InvalidPropertyException invalid) {
             return Optional.of(invalid.getMessage());
         }
-    }
-
-    /** Returns the templates by task id, omitting misconfigured ones. */
-    static Map<String, TemplateHandler> parseAll(Element process) {
-        Map<String, TemplateHandler> templates = new HashMap<>();
-        BpmnDom.walk(process)
-                .forEach(element ->
-                        tryParse(element).ifPresent(template -> templates.put(element.getAttribute("id"), template)));
-        return templates;
     }
 
     /** Returns the task's template; empty if it has none or is misconfigured, which is reported as a finding. */

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseHistory;
 import org.chancery.engine.ProcessMiningService;
+import org.chancery.engine.gate.ParsedRecord;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.Jdbc;
@@ -99,14 +100,15 @@ public record DefaultProcessMiningService(
                 ? cache.computeIfAbsent(
                         model,
                         hash -> MiningModel.of(
-                                models, service, definitions.get(hash).getFirst()))
+                                models.files().process(definitions.get(hash).getFirst())))
                 : MiningModel.NONE;
     }
 
     /** Filters by case, because one record may cover several. */
     private Optional<CaseHistory> readHistory(EndedCase ended, CaseHistoryBuilder builder, StatisticsScope scope) {
         for (long entry : ended.entries()) {
-            ParsedTransition.parseAll(ledger.leaf(entry), privatePartReader).stream()
+            ParsedRecord record = new ParsedRecord(ledger.leaf(entry), privatePartReader);
+            record.transitions().stream()
                     .filter(transition -> transition.inherited("case").equals(ended.pseudonym()))
                     .forEach(builder::add);
         }
