@@ -44,24 +44,12 @@ final class LeafJournal implements Closeable {
         disk.writeAtomically(file, List.of(header.encode()));
     }
 
-    /**
-     * Atomically and durably replaces the journal with a copy of its first {@code length} bytes. The header is
-     * rewritten in the current format, which has the same length.
-     */
-    static void rewrite(DiskIo disk, Path file, JournalFrame.Header header, long length) throws IOException {
-        byte[] headerBytes = header.encode();
-        long rest = length - headerBytes.length;
+    /** Atomically and durably replaces the journal with a copy of its first {@code length} bytes. */
+    static void rewrite(DiskIo disk, Path file, long length) throws IOException {
         try (FileInputStream in = new FileInputStream(file.toFile())) {
-            in.skipNBytes(headerBytes.length);
-            disk.writeAtomically(
-                    file,
-                    () -> Stream.concat(
-                                    Stream.of(headerBytes),
-                                    LongStream.iterate(
-                                                    0, copied -> copied < rest, copied -> copied + DiskIo.BUFFER_BYTES)
-                                            .mapToObj(copied ->
-                                                    read(in, (int) Math.min(DiskIo.BUFFER_BYTES, rest - copied))))
-                            .iterator());
+            Stream<byte[]> chunks = LongStream.iterate(length, left -> left > 0, left -> left - DiskIo.BUFFER_BYTES)
+                    .mapToObj(left -> read(in, (int) Math.min(DiskIo.BUFFER_BYTES, left)));
+            disk.writeAtomically(file, chunks::iterator);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

@@ -96,7 +96,7 @@ final class LogStoreState implements AutoCloseable {
         // The rename that put the journal here may not be durable yet, if a crash came right after it.
         disk.syncDirectory(directory);
         if (scan.needsRewrite()) {
-            LeafJournal.rewrite(disk, file, scan.header(), scan.length());
+            LeafJournal.rewrite(disk, file, scan.length());
         }
         state.journal = LeafJournal.open(disk, file, scan.length());
         try {

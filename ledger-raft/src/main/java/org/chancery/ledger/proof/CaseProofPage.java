@@ -55,8 +55,7 @@ public record CaseProofPage(List<Receipt> receipts, Optional<Receipt> deployment
         String deployed = deployment.map(Receipt::text).orElse("");
         try {
             KeyHistory keys = KeyHistory.parse(history);
-            return new ProofPageData(url, key, texts, deployed, new TreeMap<>(files), keys, Optional.of(zone.getId()))
-                    .render();
+            return new ProofPageData(url, key, texts, deployed, new TreeMap<>(files), keys, zone.getId()).render();
         } catch (MalformedTextException e) {
             throw new LedgerException.Unavailable(
                     "log.keys is damaged (line " + e.line() + "): restore it or move it away", e);

@@ -26,8 +26,7 @@ import java.util.stream.Collectors;
  * @param deployment receipt of the record that deployed the model; empty if the page has no files
  * @param files files of that deployment, by name
  * @param history the log's key history when the page was created
- * @param zone the issuer's IANA time zone, used and named in displayed times; not part of any proof. Empty in version 1
- *     pages
+ * @param zone the issuer's IANA time zone, used and named in displayed times; not part of any proof
  */
 public record ProofPageData(
         String address,
@@ -36,7 +35,7 @@ public record ProofPageData(
         String deployment,
         SortedMap<String, String> files,
         KeyHistory history,
-        Optional<String> zone) {
+        String zone) {
 
     /** Largest page in bytes. */
     public static final int MAX_BYTES = 16 * 1024 * 1024;
@@ -103,7 +102,6 @@ public record ProofPageData(
     }
 
     private static Optional<ProofPageData> of(Map<String, Object> fields) {
-        Optional<String> zone = fields.get("zone") instanceof String name ? Optional.of(name) : Optional.empty();
         List<?> history = fields.get("history") instanceof List<?> historyJson ? historyJson : List.of();
         if (fields.get("address") instanceof String url
                 && URL_PATTERN.matcher(url).matches()
@@ -114,9 +112,9 @@ public record ProofPageData(
                 && receipts.stream().allMatch(String.class::isInstance)
                 && history.stream().allMatch(String.class::isInstance)
                 && history.size() < KeyHistory.MAX_RECEIPTS
-                && (history.isEmpty() || zone.isPresent())
+                && fields.get("zone") instanceof String zone
                 && named.values().stream().allMatch(String.class::isInstance)
-                && zone.stream().allMatch(name -> ZONE.matcher(name).matches())) {
+                && ZONE.matcher(zone).matches()) {
             SortedMap<String, String> files = new TreeMap<>();
             named.forEach((name, content) -> files.put((String) name, (String) content));
             List<String> texts = receipts.stream().map(String.class::cast).toList();
@@ -135,15 +133,12 @@ public record ProofPageData(
         return "{\"address\":" + StrictJson.quote(address) + ",\"deployment\":" + StrictJson.quote(deployment)
                 + ",\"files\":{" + named + "}" + historyJson + ",\"key\":" + StrictJson.quote(key) + ",\"receipts\":"
                 + toJsonArray(receipts) + ",\"v\":" + version()
-                + zone.map(name -> ",\"zone\":" + StrictJson.quote(name)).orElse("") + "}";
+                + ",\"zone\":" + StrictJson.quote(zone) + "}";
     }
 
-    /** Version 2 added the zone and version 3 the key history. A page with an empty history stays at version 2. */
+    /** The version also says whether a key history is present; the browser verifier requires both to agree. */
     private int version() {
-        if (!history.receipts().isEmpty()) {
-            return 3;
-        }
-        return zone.isPresent() ? 2 : 1;
+        return history.receipts().isEmpty() ? 2 : 3;
     }
 
     private static String toJsonArray(List<String> texts) {
@@ -153,14 +148,11 @@ public record ProofPageData(
     /**
      * Renders the page.
      *
-     * @throws IllegalArgumentException if the URL is not http or https or exceeds 200 characters, the zone name is
-     *     invalid, or there is a key history but no zone
+     * @throws IllegalArgumentException if the URL is not http or https or exceeds 200 characters, or the zone
+     *     name is invalid
      */
     public String render() {
-        if (zone.isEmpty() && !history.receipts().isEmpty()) {
-            throw new IllegalArgumentException("a page with a key history needs a time zone");
-        }
-        if (!zone.stream().allMatch(name -> ZONE.matcher(name).matches())) {
+        if (!ZONE.matcher(zone).matches()) {
             throw new IllegalArgumentException("not a time zone for a page: " + zone);
         }
         if (!URL_PATTERN.matcher(address).matches()) {

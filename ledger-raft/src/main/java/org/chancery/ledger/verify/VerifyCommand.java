@@ -165,7 +165,7 @@ public final class VerifyCommand {
         if (file.individualVerdict() instanceof ReceiptVerdict.ValidCase page) {
             ProofPageData text = ProofPageData.parse(file.bytes()).data();
             ZoneId zone = request.zone()
-                    .or(() -> text.zone().flatMap(CommittedValueFormatter::parseZone))
+                    .or(() -> CommittedValueFormatter.parseZone(text.zone()))
                     .orElse(DEFAULT_ZONE);
             CommittedValueFormatter formatter =
                     new CommittedValueFormatter(messages, zone, messages.titles(text.files()));

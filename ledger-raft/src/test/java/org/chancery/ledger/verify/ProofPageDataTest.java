@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.chancery.ledger.TreeHead;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that a proof page states its time zone, and that older pages without one stay valid. */
+/** Tests that a proof page states its time zone and key history. */
 class ProofPageDataTest {
 
     @TempDir
@@ -35,7 +34,7 @@ class ProofPageDataTest {
         log.close();
     }
 
-    private ProofPageData page(Optional<String> zone) {
+    private ProofPageData page(String zone) {
         String receipt = new String(log.receipt(2), StandardCharsets.UTF_8);
         String key = log.key.verifierKey().text();
         return new ProofPageData(
@@ -48,7 +47,7 @@ class ProofPageDataTest {
 
     @Test
     void pageIsReadAsItWasWritten() throws MalformedTextException {
-        for (Optional<String> zone : List.of(Optional.<String>empty(), Optional.of("Asia/Shanghai"))) {
+        for (String zone : List.of("UTC", "Asia/Shanghai")) {
             byte[] file = toBytes(page(zone));
             assertThat(ProofPageData.parse(file).data()).isEqualTo(page(zone));
             assertThat(log.verifier().verify(file)).isInstanceOf(ReceiptVerdict.ValidCase.class);
@@ -57,8 +56,8 @@ class ProofPageDataTest {
 
     @Test
     void invalidTimeZoneIsRejected() {
-        assertThatThrownBy(() -> page(Optional.of("<b>")).render()).isInstanceOf(IllegalArgumentException.class);
-        String block = extractData(page(Optional.of("Asia/Shanghai")).render());
+        assertThatThrownBy(() -> page("<b>").render()).isInstanceOf(IllegalArgumentException.class);
+        String block = extractData(page("Asia/Shanghai").render());
         assertThat(log.verifier().verify(pageWithData(block.replace("Asia/Shanghai", "<b>"))))
                 .isInstanceOf(ReceiptVerdict.Malformed.class);
         assertThat(log.verifier().verify(pageWithData(block.replace("\"v\":2", "\"v\":1"))))
@@ -71,7 +70,7 @@ class ProofPageDataTest {
     void pageEmbedsTheKeyHistoryAndAcceptsANewerOne() {
         LogSigningKeys next = LogSigningKeys.open(directory.resolve("next.p12"), ReceiptFixture.ORIGIN);
         VerifierKey old = log.key.verifierKey();
-        byte[] before = toBytes(page(Optional.of("UTC")));
+        byte[] before = toBytes(page("UTC"));
         append(new KeyEvent.Added(next.verifierKey(), old));
         append(new KeyEvent.Retired(old));
         String bridge = text(log.receipt(5, log.key.sign(new TreeHead(6, log.store.root(6)), ReceiptFixture.SIGNED)));
@@ -106,9 +105,6 @@ class ProofPageDataTest {
     @Test
     void embeddedHistoryHasOneCanonicalForm() {
         KeyHistory history = new KeyHistory(List.of("a", "b"));
-        assertThatThrownBy(
-                        () -> pageSignedBy(log.key, history, Optional.empty()).render())
-                .isInstanceOf(IllegalArgumentException.class);
         String block = extractData(pageSignedBy(log.key, history).render());
         assertThat(log.verifier().verify(pageWithData(block))).isInstanceOf(ReceiptVerdict.ValidCase.class);
         for (String[] change : new String[][] {
@@ -131,10 +127,6 @@ class ProofPageDataTest {
     }
 
     private ProofPageData pageSignedBy(LogSigningKeys key, KeyHistory history) {
-        return pageSignedBy(key, history, Optional.of("UTC"));
-    }
-
-    private ProofPageData pageSignedBy(LogSigningKeys key, KeyHistory history, Optional<String> zone) {
         String receipt = text(log.receipt(2, key.sign(log.store.head(), ReceiptFixture.SIGNED)));
         return new ProofPageData(
                 "https://a.example/verify",
@@ -143,7 +135,7 @@ class ProofPageDataTest {
                 "",
                 new TreeMap<>(),
                 history,
-                zone);
+                "UTC");
     }
 
     private void append(KeyEvent event) {
@@ -171,7 +163,7 @@ class ProofPageDataTest {
     }
 
     private byte[] pageWithData(String block) {
-        String page = page(Optional.of("UTC")).render();
+        String page = page("UTC").render();
         int from = page.indexOf("id=\"chancery-case\">") + 19;
         String base64 = Base64.getEncoder().encodeToString(block.getBytes(StandardCharsets.UTF_8));
         return (page.substring(0, from) + base64 + page.substring(page.indexOf("</script>", from)))

@@ -323,7 +323,7 @@ class ReceiptValuesTest {
         List<String> texts = Stream.of(receipts).map(Receipt::text).toList();
         String key = log.key.verifierKey().text();
         return new ProofPageData(
-                        "https://a.example/verify", key, texts, "", new TreeMap<>(), KeyHistory.NONE, Optional.empty())
+                        "https://a.example/verify", key, texts, "", new TreeMap<>(), KeyHistory.NONE, "Asia/Shanghai")
                 .render();
     }
 

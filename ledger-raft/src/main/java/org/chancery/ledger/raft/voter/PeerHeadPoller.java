@@ -78,7 +78,7 @@ public final class PeerHeadPoller implements AutoCloseable {
         }
     }
 
-    /** Fetches the newest record format the peer reads; 0 if its engine is inactive or lacks this request. */
+    /** Fetches the newest record format the peer reads; 0 if its engine is inactive or it does not respond. */
     private int format(RaftPeer peer) {
         if (voter.membership().isSide(group)) {
             return 0; // a node has one version, which the main ledger's poller fetches
@@ -87,7 +87,7 @@ public final class PeerHeadPoller implements AutoCloseable {
             return voter.connections()
                     .request(voter.membership().ledgerGroup(), peer.getId(), PeerRpc.formatRequest(), REQUEST_TIMEOUT)
                     .byteAt(0);
-        } catch (IOException unsupported) {
+        } catch (IOException unreachable) {
             return 0;
         }
     }
