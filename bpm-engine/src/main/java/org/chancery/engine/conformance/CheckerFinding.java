@@ -48,16 +48,12 @@ public record CheckerFinding(
         return FindingFingerprint.of(step, details);
     }
 
-    /**
-     * Returns whether a recording step refers to this deviation. A step that predates fingerprints refers to all with
-     * the same entry, element and code.
-     */
+    /** Returns whether a recording step refers to this deviation. */
     public boolean isReferencedBy(CheckerFinding reference) {
-        String fingerprint = reference.details().getOrDefault("mark", "");
         return String.valueOf(leaf).equals(reference.details().get("of"))
                 && element.equals(reference.element())
                 && code.equals(reference.details().get("what"))
-                && (fingerprint.isEmpty() || fingerprint.equals(fingerprint()));
+                && fingerprint().equals(reference.details().get("mark"));
     }
 
     /** Returns whether this finding records the given deviation. */

@@ -166,13 +166,11 @@ final class DeviationRecordChecker {
                         step));
     }
 
-    /** A step that predates fingerprints refers to all deviations with the same entry, element and code. */
     private static boolean refersTo(long leaf, String element, String code, String fingerprint, RecordStep step) {
-        String referenced = step.text("mark");
         return String.valueOf(leaf).equals(number(step, "of"))
                 && element.equals(step.element())
                 && Objects.equals(code, step.text("code"))
-                && (referenced.isEmpty() || fingerprint.isEmpty() || referenced.equals(fingerprint));
+                && step.text("mark").equals(fingerprint);
     }
 
     private static Map<String, String> referenceDetails(RecordStep step) {

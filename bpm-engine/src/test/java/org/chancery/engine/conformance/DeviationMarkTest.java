@@ -21,7 +21,7 @@ class DeviationMarkTest {
         return found;
     }
 
-    /** @param mark the deviation's mark, or empty for a record written before marks existed */
+    /** @param mark the deviation's mark, or empty to leave it out */
     private void checkStep(long leaf, String type, String person, String mark, String more) throws Exception {
         String record = "{\"v\":3,\"id\":\"x\",\"kind\":\"business\",\"time\":\"2030-01-01T00:00:00Z\",\"case\":\"c\","
                 + "\"actor\":{\"org\":\"audit\",\"key\":\"" + person + "\"},\"transitions\":[{\"type\":\"" + type
@@ -75,12 +75,12 @@ class DeviationMarkTest {
     }
 
     @Test
-    void unmarkedRecordingCoversAllDeviationsAtItsElement() throws Exception {
+    void unmarkedRecordingCoversNoDeviation() throws Exception {
         CheckerFinding one = deviation(0, "age");
         CheckerFinding other = deviation(0, "capital");
         checkStep(4, "deviation-proposed", "a", "", "");
         checkStep(5, "deviation-recorded", "b", "", ",\"proposal\":4");
-        assertThat(isOpen(one)).isFalse();
-        assertThat(isOpen(other)).isFalse();
+        assertThat(isOpen(one)).isTrue();
+        assertThat(isOpen(other)).isTrue();
     }
 }

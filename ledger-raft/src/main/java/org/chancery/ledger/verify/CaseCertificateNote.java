@@ -4,8 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.FindingFingerprint;
 import org.chancery.ledger.Hash;
@@ -88,13 +87,14 @@ public record CaseCertificateNote(
             details = Map.copyOf(details);
         }
 
-        /** Returns the key by which a recorded deviation refers to this finding. */
-        private List<String> location() {
-            return List.of(String.valueOf(leaf), element, code);
+        /** Returns the values by which a recording refers to this finding. */
+        private List<String> identity() {
+            return List.of(String.valueOf(leaf), element, code, FindingFingerprint.of(step, details));
         }
 
-        private String fingerprint() {
-            return FindingFingerprint.of(step, details);
+        /** Returns the {@link #identity} that this recording refers to, with null for a missing value. */
+        private List<String> reference() {
+            return Arrays.asList(details.get("of"), element, details.get("what"), details.get("mark"));
         }
     }
 
@@ -277,28 +277,11 @@ public record CaseCertificateNote(
         };
     }
 
-    /**
-     * Returns whether every deviation is recorded, matching by location and, where present, by fingerprint. Uses an
-     * index, since both lists can be very long.
-     */
+    /** Returns whether every deviation is recorded. Uses a set, since both lists can be very long. */
     private boolean areRecorded(List<Finding> deviations) {
-        Map<List<String>, Set<String>> fingerprints = new HashMap<>();
-        for (Finding item : findingsOfKind(RECORDED)) {
-            if (item.details().containsKey("of") && item.details().containsKey("what")) {
-                fingerprints
-                        .computeIfAbsent(
-                                List.of(
-                                        item.details().get("of"),
-                                        item.element(),
-                                        item.details().get("what")),
-                                location -> new HashSet<>())
-                        .add(item.details().getOrDefault("mark", ""));
-            }
-        }
-        return deviations.stream().allMatch(one -> {
-            Set<String> recorded = fingerprints.getOrDefault(one.location(), Set.of());
-            return recorded.contains("") || !recorded.isEmpty() && recorded.contains(one.fingerprint());
-        });
+        Set<List<String>> recorded =
+                findingsOfKind(RECORDED).stream().map(Finding::reference).collect(Collectors.toSet());
+        return deviations.stream().map(Finding::identity).allMatch(recorded::contains);
     }
 
     private List<Finding> findingsOfKind(String kind) {

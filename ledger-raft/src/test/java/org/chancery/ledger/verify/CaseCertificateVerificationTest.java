@@ -31,7 +31,8 @@ class CaseCertificateVerificationTest {
     private static final String ROOT = "CsUYapGGPo4dkMgIAUqom/Xajj7h2fB2MPA3j2jxq2I=";
     private static final Instant NOON = Instant.parse("2026-11-23T12:00:00Z");
 
-    private static final String RECORDING = "{\"code\":\"deviation-recorded\",\"details\":{\"mark\":\"\","
+    private static final String MARK = "r5cFdqWsd75RngSVdcqytd3jJy_Qc47x2TKYeuUatx0";
+    private static final String RECORDING = "{\"code\":\"deviation-recorded\",\"details\":{\"mark\":\"" + MARK + "\","
             + "\"of\":\"7\",\"what\":\"skipped\"},\"element\":\"Task\",\"leaf\":9,\"reason\":\"It is recorded.\",\"step\":0}";
 
     @TempDir
@@ -161,12 +162,8 @@ class CaseCertificateVerificationTest {
         String finding =
                 "{\"code\":\"skipped\",\"details\":{},\"element\":\"Task\",\"leaf\":7,\"reason\":\"no\",\"step\":0}";
         String genuine = json("recorded", 10, 9, finding, RECORDING);
-        String marked = RECORDING.replace("\"mark\":\"\"", "\"mark\":\"r5cFdqWsd75RngSVdcqytd3jJy_Qc47x2TKYeuUatx0\"");
-        for (String valid : List.of(genuine, json("recorded", 10, 9, finding, marked))) {
-            assertThat(one.evaluate("Jx0Q", 9, List.of(sign(court, NOON, valid)))
-                            .isCertified())
-                    .isTrue();
-        }
+        assertThat(one.evaluate("Jx0Q", 9, List.of(sign(court, NOON, genuine))).isCertified())
+                .isTrue();
         for (String broken : List.of(
                 json("followed", 10, 9, finding, ""),
                 json("followed", 10, 9).replace("\"notJudged\":[]", "\"notJudged\":[" + finding + "]"),
@@ -174,7 +171,8 @@ class CaseCertificateVerificationTest {
                 json("recorded", 10, 9, finding, ""),
                 json("recorded", 10, 9, "", RECORDING),
                 json("recorded", 10, 9, finding + "," + finding.replace(":7", ":8"), RECORDING),
-                json("recorded", 10, 9, finding.replace("\"step\":0", "\"step\":1"), marked),
+                json("recorded", 10, 9, finding.replace("\"step\":0", "\"step\":1"), RECORDING),
+                genuine.replace(MARK, ""),
                 json("followed", 10, 8))) {
             assertThat(one.evaluate("Jx0Q", 9, List.of(sign(court, NOON, broken)))
                             .signatures())
