@@ -2,7 +2,6 @@ package org.chancery.ledger;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,17 +23,13 @@ public final class FindingFingerprint {
      * @param details named values of the finding
      */
     public static String of(long step, Map<String, String> details) {
-        try {
-            MessageDigest hash = MessageDigest.getInstance("SHA-256");
-            updateWithNetstring(hash, String.valueOf(step));
-            new TreeMap<>(details).forEach((name, value) -> {
-                updateWithNetstring(hash, name);
-                updateWithNetstring(hash, value);
-            });
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(hash.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        MessageDigest hash = Sha256.newDigest();
+        updateWithNetstring(hash, String.valueOf(step));
+        new TreeMap<>(details).forEach((name, value) -> {
+            updateWithNetstring(hash, name);
+            updateWithNetstring(hash, value);
+        });
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(hash.digest());
     }
 
     private static void updateWithNetstring(MessageDigest hash, String text) {

@@ -54,7 +54,7 @@ class LedgerArchitectureTest {
             .resideInAPackage("org.chancery.ledger")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("java..", "org.slf4j..", "org.chancery.ledger..");
+            .resideInAnyPackage("java..", "javax.crypto..", "org.slf4j..", "org.chancery.ledger..");
 
     @ArchTest
     static final ArchRule ledgerDependsOnNoOtherModule = noClasses()

@@ -178,7 +178,8 @@ public final class FileSigningKey implements NoteSigner {
         OwnerOnlyFile.write(file, bytes.toByteArray());
     }
 
-    private static Path passwordFile(Path file) {
+    /** Returns the file that holds a key file's password. */
+    public static Path passwordFile(Path file) {
         return file.resolveSibling(file.getFileName() + ".password");
     }
 

@@ -41,7 +41,7 @@ public final class NodeSigningKey {
 
     private NodeSigningKey(NoteSigner signer) {
         this.signer = signer;
-        this.key = new VerifierKey(signer.name(), signer.algorithm(), signer.publicKey());
+        this.key = signer.verifierKey();
     }
 
     /**

@@ -27,7 +27,7 @@ public final class MerkleFrontier {
     /** Returns the size and root of the entries added so far. */
     public TreeHead head() {
         if (subtreeRoots.isEmpty()) {
-            return new TreeHead(0, new Hash(MerkleHasher.empty()));
+            return TreeHead.EMPTY;
         }
         byte[] root = subtreeRoots.getLast();
         for (int i = subtreeRoots.size() - 2; i >= 0; i--) {

@@ -2,6 +2,7 @@ package org.chancery.ledger.verify;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 
 /** The hashes of the Merkle tree, RFC 6962 §2.1 and RFC 9162 §2.1.1, with SHA-256. */
 public final class MerkleHasher {
@@ -32,6 +33,11 @@ public final class MerkleHasher {
     /** The root of the tree without leaves: {@code HASH()}. */
     public static byte[] empty() {
         return sha256().digest();
+    }
+
+    /** Returns a file's SHA-256 as records name it: base64url without padding. */
+    public static String fileHash(byte[] file) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(sha256(file));
     }
 
     /** Plain SHA-256, without a domain prefix. */

@@ -1,7 +1,6 @@
 package org.chancery.ledger.verify;
 
 import java.io.ByteArrayInputStream;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -43,8 +42,7 @@ record ModelElementNames(String sha256, Map<String, String> names) {
         } catch (XMLStreamException e) {
             return Optional.empty();
         }
-        String hash = Base64.getUrlEncoder().withoutPadding().encodeToString(MerkleHasher.sha256(bpmn));
-        return Optional.of(new ModelElementNames(hash, names));
+        return Optional.of(new ModelElementNames(MerkleHasher.fileHash(bpmn), names));
     }
 
     Optional<String> name(String id) {

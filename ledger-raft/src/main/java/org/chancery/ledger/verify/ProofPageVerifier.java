@@ -3,7 +3,6 @@ package org.chancery.ledger.verify;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,7 +123,7 @@ final class ProofPageVerifier {
         return page.files().entrySet().stream()
                 .filter(file -> deployed.stream()
                         .noneMatch(each -> file.getKey().equals(each.get("resource"))
-                                && hash(file.getValue()).equals(each.get("model"))))
+                                && MerkleHasher.fileHash(utf8(file.getValue())).equals(each.get("model"))))
                 .map(file -> (ReceiptVerdict) new ReceiptVerdict.Altered(ReceiptVerdict.Part.FILE, file.getKey()))
                 .findFirst();
     }
@@ -135,12 +134,6 @@ final class ProofPageVerifier {
 
     private static List<?> transitions(Map<String, Object> fields) {
         return fields.get("transitions") instanceof List<?> list ? list : List.of();
-    }
-
-    private static String hash(String content) {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(MerkleHasher.sha256().digest(utf8(content)));
     }
 
     private static byte[] utf8(String text) {

@@ -1,7 +1,6 @@
 package org.chancery.ledger.witness;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -15,8 +14,6 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.SignedNote;
-import org.chancery.ledger.verify.VerifierKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,17 +70,15 @@ final class CaseCertificateIssuer {
             return stored.get();
         }
         String text = CaseCertificateNote.text(clock.instant().truncatedTo(ChronoUnit.MILLIS), statement.json());
-        SignedNote.Signature line = new SignedNote.Signature(
-                key.name(), verifierKey().keyId(), key.sign(text.getBytes(StandardCharsets.UTF_8)));
         // parse it first, so that an unreadable certificate is never stored
-        CaseCertificateNote certificate = CaseCertificateNote.parse(new SignedNote(text, List.of(line)).render());
+        CaseCertificateNote certificate = CaseCertificateNote.parse(key.signNote(text).render());
         store.save(certificate);
         return certificate;
     }
 
     /** Finds a case's latest certificate; empty if it is unreadable or signed by another key. */
     Optional<CaseCertificateNote> find(String caseName) {
-        return store.find(caseName).filter(stored -> stored.isSignedBy(verifierKey()));
+        return store.find(caseName).filter(stored -> stored.isSignedBy(key.verifierKey()));
     }
 
     /** Lists the case hashes in this bucket that the other store lacks. */
@@ -95,10 +90,6 @@ final class CaseCertificateIssuer {
 
     /** As {@link #find}, by the hash of the case's name. */
     Optional<CaseCertificateNote> findByHash(String hash) {
-        return store.findByHash(hash).filter(stored -> stored.isSignedBy(verifierKey()));
-    }
-
-    private VerifierKey verifierKey() {
-        return new VerifierKey(key.name(), key.publicKey());
+        return store.findByHash(hash).filter(stored -> stored.isSignedBy(key.verifierKey()));
     }
 }

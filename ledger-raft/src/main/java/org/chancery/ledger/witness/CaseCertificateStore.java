@@ -9,12 +9,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.ledger.Hash;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.log.DiskIo;
 import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.MerkleHasher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +38,7 @@ final class CaseCertificateStore {
 
     /** Returns a case's name in paths and URLs: the lower-case hex SHA-256 of its pseudonym. */
     static String hash(String caseName) {
-        return new Hash(MerkleHasher.sha256(caseName.getBytes(StandardCharsets.UTF_8))).hex();
+        return Sha256.hex(caseName);
     }
 
     /** Finds a case's certificate; empty if it is unreadable or concerns another case. */

@@ -10,11 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 import org.chancery.ledger.CheckerStateStore;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.log.DiskIo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +45,7 @@ final class CheckerRecordFile implements Closeable {
     private final Path file;
     private final DiskIo disk;
     private final CheckerRecordIndex index = new CheckerRecordIndex();
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Sha256.newDigest();
     private final RandomAccessFile in;
     private DiskIo.OutputFile out;
     private long length;
@@ -223,14 +223,6 @@ final class CheckerRecordFile implements Closeable {
 
     Path file() {
         return file;
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     @Override

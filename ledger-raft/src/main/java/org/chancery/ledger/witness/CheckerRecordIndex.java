@@ -1,8 +1,9 @@
 package org.chancery.ledger.witness;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
-import org.chancery.ledger.verify.MerkleHasher;
+import org.chancery.ledger.Sha256;
 
 /**
  * An open-addressing index from a name to its latest record, for millions of names. Each takes 32 bytes: half of the
@@ -40,14 +41,12 @@ final class CheckerRecordIndex {
     static byte[] key(String name) {
         ByteBuffer units = ByteBuffer.allocate(Character.BYTES * name.length());
         units.asCharBuffer().put(name);
-        return ByteBuffer.allocate(KEY_BYTES)
-                .put(MerkleHasher.sha256(units.array()), 0, KEY_BYTES)
-                .array();
+        return Arrays.copyOf(Sha256.of(units.array()), KEY_BYTES);
     }
 
     /** Returns the first eight bytes of a value's SHA-256. */
     static long checksum(byte[] value) {
-        return ByteBuffer.wrap(MerkleHasher.sha256(value)).getLong();
+        return ByteBuffer.wrap(Sha256.of(value)).getLong();
     }
 
     Optional<Location> get(byte[] key) {

@@ -58,7 +58,7 @@ final class CheckpointPoller {
             }
             Optional<SignedNote> cosigned = witness.latestCheckpoint(served.origin());
             TreeHead last =
-                    cosigned.isPresent() ? CheckpointText.of(cosigned.get()).head() : CheckpointValidator.EMPTY_HEAD;
+                    cosigned.isPresent() ? CheckpointText.of(cosigned.get()).head() : TreeHead.EMPTY;
             if (cosigned.isPresent() && last.equals(served.head())) {
                 return new Result.Unchanged(served.origin(), last.size());
             }

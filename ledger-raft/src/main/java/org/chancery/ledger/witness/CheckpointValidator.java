@@ -2,17 +2,13 @@ package org.chancery.ledger.witness;
 
 import java.util.List;
 import java.util.Optional;
-import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.verify.MerkleHasher;
 import org.chancery.ledger.verify.MerkleProofVerifier;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
 /** Decides whether a checkpoint may be cosigned, by the rules of C2SP tlog-witness "add-checkpoint" in their order. */
 final class CheckpointValidator {
-
-    static final TreeHead EMPTY_HEAD = new TreeHead(0, new Hash(MerkleHasher.empty()));
 
     private CheckpointValidator() {}
 
@@ -35,7 +31,7 @@ final class CheckpointValidator {
     /**
      * Checks that a signed checkpoint extends the last cosigned one.
      *
-     * @param last {@link #EMPTY_HEAD} if this log was never cosigned
+     * @param last {@link TreeHead#EMPTY} if this log was never cosigned
      * @return the error response, if any
      */
     static Optional<AddCheckpointResponse> checkConsistency(AddCheckpointRequest request, TreeHead last) {
@@ -46,7 +42,7 @@ final class CheckpointValidator {
         if (request.oldSize() != last.size()) {
             return Optional.of(new AddCheckpointResponse.Conflict(last.size()));
         }
-        if (head.size() == 0 && !head.root().equals(EMPTY_HEAD.root())) {
+        if (head.size() == 0 && !head.root().equals(TreeHead.EMPTY.root())) {
             return reject(AddCheckpointResponse.Reason.FALSE_EMPTY_ROOT);
         }
         if (last.size() == 0) {

@@ -1,7 +1,6 @@
 package org.chancery.ledger.witness;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -104,7 +103,7 @@ public final class ConformanceAttestor implements AutoCloseable {
     }
 
     VerifierKey verifierKey() {
-        return new VerifierKey(key.name(), key.publicKey());
+        return key.verifierKey();
     }
 
     /** Returns the issuer of its case certificates. */
@@ -296,9 +295,7 @@ public final class ConformanceAttestor implements AutoCloseable {
     private ConformanceStatement sign(TreeHead head, List<ConformanceFinding> findings) {
         Instant at = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         String text = ConformanceNote.text(origin, head, at, findings);
-        SignedNote.Signature line = new SignedNote.Signature(
-                key.name(), verifierKey().keyId(), key.sign(text.getBytes(StandardCharsets.UTF_8)));
-        SignedNote note = new SignedNote(text, List.of(line));
+        SignedNote note = key.signNote(text);
         return ConformanceStatementFactory.create(key.name(), verifierKey().text(), head, at, findings, note.render());
     }
 }

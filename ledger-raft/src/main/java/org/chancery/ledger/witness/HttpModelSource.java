@@ -7,7 +7,6 @@ import java.net.http.HttpTimeoutException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -68,7 +67,7 @@ final class HttpModelSource implements ConformanceCheckerFactory.ModelSource {
         if (reply.status() != OK) {
             return recordFailure(sha256, prefix + " returned " + reply.status());
         }
-        if (!hash(reply.body()).equals(sha256)) {
+        if (!MerkleHasher.fileHash(reply.body()).equals(sha256)) {
             return recordFailure(sha256, prefix + " returned a file with a different hash");
         }
         missing.remove(sha256);
@@ -93,9 +92,5 @@ final class HttpModelSource implements ConformanceCheckerFactory.ModelSource {
         Map<String, String> reasons = new TreeMap<>();
         missing.forEach((hash, failure) -> reasons.put(hash, failure.reason()));
         return reasons;
-    }
-
-    private static String hash(byte[] text) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(MerkleHasher.sha256(text));
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.verify.FormatError;
@@ -120,7 +121,7 @@ public final class LocalWitnessSetup {
 
     private static WitnessStatus unavailable(String name, String failure) {
         return new WitnessStatus(
-                name, "", CheckpointValidator.EMPTY_HEAD, Optional.empty(), 0, Optional.of(failure), Optional.empty());
+                name, "", TreeHead.EMPTY, Optional.empty(), 0, Optional.of(failure), Optional.empty());
     }
 
     /** Writes a policy that requires all witnesses, unless the operator already has one. */

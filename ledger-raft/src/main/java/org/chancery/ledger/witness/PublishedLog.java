@@ -19,7 +19,7 @@ record PublishedLog(TreeHead head, LogView log) {
         boolean same = stated.size() == head.size()
                 ? stated.equals(head)
                 : stated.size() == 0
-                        ? stated.equals(CheckpointValidator.EMPTY_HEAD)
+                        ? stated.equals(TreeHead.EMPTY)
                         : MerkleProofVerifier.verifyConsistency(
                                 stated, head, log.consistencyProof(stated.size(), head.size()));
         if (!same) {

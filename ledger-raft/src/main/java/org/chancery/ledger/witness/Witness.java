@@ -1,7 +1,6 @@
 package org.chancery.ledger.witness;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -15,15 +14,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceStatement;
-import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.log.DirectoryLock;
 import org.chancery.ledger.log.DiskIo;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.MerkleHasher;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessKey;
@@ -112,7 +110,7 @@ public final class Witness implements AutoCloseable {
                 name + "/" + CONFORMANCE_ROLE);
         Files.writeString(
                 directory.resolve(CONFORMANCE_ROLE + ".vkey"),
-                verifierKey(conformanceKey).text() + "\n");
+                conformanceKey.verifierKey().text() + "\n");
         Map<String, List<VerifierKey>> byOrigin = logs.stream().collect(Collectors.groupingBy(VerifierKey::name));
         Map<String, WitnessedLog> witnessed = new ConcurrentSkipListMap<>();
         for (Map.Entry<String, List<VerifierKey>> log : byOrigin.entrySet()) {
@@ -200,11 +198,7 @@ public final class Witness implements AutoCloseable {
 
     /** Returns the public key for its conformance statements and case certificates. */
     public VerifierKey conformanceKey() {
-        return verifierKey(conformanceKey);
-    }
-
-    private static VerifierKey verifierKey(FileSigningKey key) {
-        return new VerifierKey(key.name(), key.publicKey());
+        return conformanceKey.verifierKey();
     }
 
     /**
@@ -293,7 +287,7 @@ public final class Witness implements AutoCloseable {
     }
 
     static String originHash(String origin) {
-        return new Hash(MerkleHasher.sha256(origin.getBytes(StandardCharsets.UTF_8))).hex();
+        return Sha256.hex(origin);
     }
 
     /** Releases the directory lock. */

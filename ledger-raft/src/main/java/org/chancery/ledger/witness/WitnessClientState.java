@@ -18,7 +18,7 @@ final class WitnessClientState {
     private static final int MAX_ATTEMPTS = 3;
 
     private final WitnessClient client;
-    private volatile TreeHead head = CheckpointValidator.EMPTY_HEAD;
+    private volatile TreeHead head = TreeHead.EMPTY;
     private volatile Optional<Instant> cosignedAt = Optional.empty();
     private volatile Optional<String> failure = Optional.empty();
 

@@ -51,7 +51,7 @@ final class WitnessedLog {
 
     /** Returns the last cosigned head, or the empty head if there is none. */
     TreeHead head() {
-        return latest.map(WitnessCheckpointStore.StoredCheckpoint::head).orElse(CheckpointValidator.EMPTY_HEAD);
+        return latest.map(WitnessCheckpointStore.StoredCheckpoint::head).orElse(TreeHead.EMPTY);
     }
 
     /** Returns a rejection reason unless a trusted log key signed the note. */

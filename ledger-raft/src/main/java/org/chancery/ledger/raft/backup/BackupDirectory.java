@@ -8,10 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,6 +21,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.raft.subjectkeys.SubjectKeyTable;
@@ -146,7 +144,7 @@ record BackupDirectory(Path root) {
     SortedMap<String, byte[]> files(Manifest manifest) {
         Path archive = archive(manifest.files());
         byte[] bytes = VoterDirectory.read(archive).orElseThrow(() -> unusable(archive + " is missing", null));
-        if (!digest(bytes).equals(manifest.files())) {
+        if (!Sha256.hex(bytes).equals(manifest.files())) {
             throw unusable(archive + " has been altered", null);
         }
         try {
@@ -253,14 +251,6 @@ record BackupDirectory(Path root) {
                     new UUID(in.getLong(), in.getLong()),
                     in.getLong(),
                     SubjectKeyTable.decode(Arrays.copyOfRange(file, HEADER_BYTES, file.length)));
-        }
-    }
-
-    static String digest(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.raft.consensus.RaftSettings;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
@@ -156,7 +157,7 @@ final class BackupWriter {
         byte[] archive = BackupDirectory.pack(files);
         target.publish(
                 new BackupDirectory.Manifest(
-                        slot.id(), !topology.isStandalone(), BackupDirectory.digest(archive), checkpoint),
+                        slot.id(), !topology.isStandalone(), Sha256.hex(archive), checkpoint),
                 archive,
                 () -> subjectKeys.ifPresent(file -> write(file, encodedKeys.orElseThrow())));
         return new LedgerBackup.BackupResult(

@@ -130,7 +130,7 @@ final class ClusterJoinClient {
     }
 
     String fingerprint() {
-        return DefaultClusterMembership.fingerprint(node.certificate());
+        return MemberKey.fingerprint(node.certificate());
     }
 
     /**

@@ -1,11 +1,7 @@
 package org.chancery.ledger.raft.cluster;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.cert.X509Certificate;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +21,7 @@ import org.chancery.ledger.raft.keys.GroupKeyRing;
 import org.chancery.ledger.raft.membership.ClusterFile;
 import org.chancery.ledger.raft.membership.ClusterFile.NodeEntry;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
+import org.chancery.ledger.raft.membership.MemberKey;
 import org.chancery.ledger.raft.membership.MembershipChangeApplier;
 import org.chancery.ledger.raft.membership.SignedMembershipChange;
 import org.chancery.ledger.raft.voter.RunningVoter;
@@ -66,7 +63,7 @@ public final class DefaultClusterMembership implements ClusterMembership {
                 .map(node -> new Node(
                         node.id(),
                         node.address(),
-                        fingerprint(node.certificate()),
+                        MemberKey.fingerprint(node.certificate()),
                         nodes.isVoter(node.id()),
                         nodes.current().role(node.id())))
                 .toList();
@@ -75,14 +72,6 @@ public final class DefaultClusterMembership implements ClusterMembership {
     /** Also true for a log-only node, which acts as a standby while it has an engine. */
     boolean isStandby(String id) {
         return nodes.current().role(id) != NodeRole.ENGINE;
-    }
-
-    static String fingerprint(X509Certificate certificate) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("cannot hash a parsed certificate", e);
-        }
     }
 
     @Override

@@ -34,11 +34,9 @@ final class KeyChangeAuthorization {
     private static final int VERSION = 3;
 
     private final String origin;
-    private final List<Signatory> signatories;
+    private final List<FileSigningKey> signatories;
 
-    private record Signatory(FileSigningKey key, VerifierKey verifierKey) {}
-
-    private KeyChangeAuthorization(String origin, List<Signatory> signatories) {
+    private KeyChangeAuthorization(String origin, List<FileSigningKey> signatories) {
         this.origin = origin;
         this.signatories = signatories;
     }
@@ -50,22 +48,21 @@ final class KeyChangeAuthorization {
     static KeyChangeAuthorization of(
             String origin, Path officersFile, List<LogKeyAdmin.Officer> officers, int required) {
         List<VerifierKey> active = activeOfficers(officersFile);
-        List<Signatory> signatories = new ArrayList<>();
+        List<FileSigningKey> signatories = new ArrayList<>();
         for (LogKeyAdmin.Officer officer : officers) {
             if (!Files.exists(officer.file())) {
                 throw rejection("there is no key in " + officer.file());
             }
             requireValidName(officer.name());
             FileSigningKey key = FileSigningKey.open(officer.file(), ROLE, officer.name());
-            VerifierKey publicKey = new VerifierKey(officer.name(), key.publicKey());
-            if (!active.contains(publicKey)) {
+            if (!active.contains(key.verifierKey())) {
                 throw rejection("the key of " + officer.name() + " is not in " + officersFile);
             }
             if (signatories.stream()
-                    .anyMatch(other -> other.verifierKey().name().equals(officer.name()))) {
+                    .anyMatch(other -> other.name().equals(officer.name()))) {
                 throw rejection(officer.name() + " is named twice");
             }
-            signatories.add(new Signatory(key, publicKey));
+            signatories.add(key);
         }
         if (signatories.size() < required) {
             throw rejection(required + " different officers must authorise it, and " + signatories.size() + " did");
@@ -95,7 +92,7 @@ final class KeyChangeAuthorization {
         String authority = signatories.stream()
                 .map(one -> "{\"key\":\"" + one.verifierKey().text() + "\",\"signature\":\""
                         + Base64.getEncoder()
-                                .encodeToString(one.key().sign(signedText.getBytes(StandardCharsets.UTF_8)))
+                                .encodeToString(one.sign(signedText.getBytes(StandardCharsets.UTF_8)))
                         + "\"}")
                 .collect(Collectors.joining(",", "[", "]"));
         // Include the signatures, or a compromised member could predict the id and claim it first.

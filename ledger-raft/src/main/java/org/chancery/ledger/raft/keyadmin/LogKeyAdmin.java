@@ -9,7 +9,6 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.log.FileSigningKey;
-import org.chancery.ledger.verify.VerifierKey;
 
 /**
  * Manages a log's signing keys. Each change is a log entry that carries the signatures of the officers who authorised
@@ -162,6 +161,6 @@ public final class LogKeyAdmin {
     public static String loadOrCreateOfficerKey(Officer officer) {
         KeyChangeAuthorization.requireValidName(officer.name());
         FileSigningKey key = FileSigningKey.open(officer.file(), KeyChangeAuthorization.ROLE, officer.name());
-        return new VerifierKey(officer.name(), key.publicKey()).text();
+        return key.verifierKey().text();
     }
 }

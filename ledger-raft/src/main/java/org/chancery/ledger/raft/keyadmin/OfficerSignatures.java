@@ -1,7 +1,6 @@
 package org.chancery.ledger.raft.keyadmin;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,7 +10,6 @@ import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.KeyOfficers;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
-import org.chancery.ledger.verify.VerifierKey;
 
 /** Creates and verifies C2SP signed-note signature lines of the officers in {@code officers.vkey}. */
 public final class OfficerSignatures {
@@ -29,10 +27,7 @@ public final class OfficerSignatures {
                     "Nothing was signed: there is no key in " + officer.file() + ".", null);
         }
         FileSigningKey key = FileSigningKey.open(officer.file(), KeyChangeAuthorization.ROLE, officer.name());
-        int id = new VerifierKey(officer.name(), key.publicKey()).keyId();
-        return new SignedNote.Signature(officer.name(), id, key.sign(text.getBytes(StandardCharsets.UTF_8)))
-                .line()
-                .strip();
+        return key.signNote(text).signatures().getFirst().line().strip();
     }
 
     /**

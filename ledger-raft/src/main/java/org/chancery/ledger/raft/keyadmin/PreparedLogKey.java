@@ -85,9 +85,9 @@ record PreparedLogKey(
                             + " token and give --label LABEL, or, if the token is gone, report the key as lost");
         }
         LogKeyFiles.PendingKey pending = pendingFileKey(files, reason, voter);
-        byte[] key = LogSigningKeys.openAdditional(voter.logKey(pending.file()), config.origin(), slot)
-                .publicKey();
-        return new PreparedLogKey(files, pending, new VerifierKey(config.origin(), slot, key), config, config);
+        VerifierKey key = LogSigningKeys.openAdditional(voter.logKey(pending.file()), config.origin(), slot)
+                .verifierKey();
+        return new PreparedLogKey(files, pending, key, config, config);
     }
 
     private static PreparedLogKey inToken(
@@ -101,9 +101,8 @@ record PreparedLogKey(
         LogKeyFiles files = new LogKeyFiles(config.data(), SignatureAlgorithm.P256);
         VerifierKey previous =
                 files.pending().map(LogKeyFiles.PendingKey::previous).orElseGet(files::currentKey);
-        byte[] publicKey =
-                Pkcs11SigningKey.open(token.withLabel(label), config.origin()).publicKey();
-        VerifierKey key = new VerifierKey(config.origin(), SignatureAlgorithm.P256, publicKey);
+        VerifierKey key =
+                Pkcs11SigningKey.open(token.withLabel(label), config.origin()).verifierKey();
         if (key.equals(previous)) {
             throw rejection("the token's key '" + label
                     + "' is already the active key. Create another one there under a new label"

@@ -9,6 +9,7 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.log.LogSigningKeys;
+import org.chancery.ledger.log.NoteSigner;
 import org.chancery.ledger.log.Pkcs11SigningKey;
 import org.chancery.ledger.raft.group.SigningKeyPreconditions;
 import org.chancery.ledger.raft.keys.GroupKeyManager;
@@ -58,8 +59,7 @@ final class SigningAlgorithmChange {
         LogKeyFiles.PendingKey next = files.pending()
                 .orElseGet(() -> files.writePending(
                         voter, keyLocation(), LogKeyFiles.main(config.data()).currentKey()));
-        VerifierKey key = new VerifierKey(
-                config.origin(), GroupKeyManager.toSignatureAlgorithm(algorithm), publicKey(voter, next));
+        VerifierKey key = openKey(voter, next).verifierKey();
         files.writeCurrent(next.file(), key);
         List<Long> entries =
                 rotation.append(config, change, List.of(List.of(new KeyEvent.Added(key, next.previous()))), false);
@@ -75,14 +75,10 @@ final class SigningAlgorithmChange {
         return token().map(token -> LogKeyFiles.tokenLocation(token.key())).orElseGet(files::newFileName);
     }
 
-    private byte[] publicKey(VoterDirectory voter, LogKeyFiles.PendingKey next) {
-        return token().map(
-                        token -> Pkcs11SigningKey.open(token, config.origin()).publicKey())
-                .orElseGet(() -> LogSigningKeys.openAdditional(
-                                voter.logKey(next.file()),
-                                config.origin(),
-                                GroupKeyManager.toSignatureAlgorithm(algorithm))
-                        .publicKey());
+    private NoteSigner openKey(VoterDirectory voter, LogKeyFiles.PendingKey next) {
+        return token().isPresent()
+                ? Pkcs11SigningKey.open(token().get(), config.origin())
+                : LogSigningKeys.openAdditional(voter.logKey(next.file()), config.origin(), files.algorithm());
     }
 
     /** See {@link LogKeyAdmin#removeAlgorithm}. */

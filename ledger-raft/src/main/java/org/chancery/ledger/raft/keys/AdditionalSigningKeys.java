@@ -74,7 +74,7 @@ public final class AdditionalSigningKeys {
     }
 
     private void pin(LogKeyFiles files, String location, NoteSigner key, boolean hasEntries, String remedy) {
-        VerifierKey opened = new VerifierKey(origin, key.algorithm(), key.publicKey());
+        VerifierKey opened = key.verifierKey();
         Optional<VerifierKey> known = files.findCurrentKey();
         if (hasEntries && known.filter(before -> !before.equals(opened)).isPresent()) {
             throw keyError(

@@ -1,5 +1,7 @@
 package org.chancery.ledger.raft.keys;
 
+import static org.chancery.ledger.log.FileSigningKey.passwordFile;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -273,18 +275,14 @@ public final class ClusterLogKeyManager {
                 ? keySlot.current()
                 : keySlot.newFileName();
         Path target = slot.directory().logKey(file);
-        VoterDirectory.writeDurably(passwordOf(target), files.get(PASSWORD)); // first: without it the key would be lost
+        VoterDirectory.writeDurably(passwordFile(target), files.get(PASSWORD)); // first: without it the key would be lost
         VoterDirectory.writeDurably(target, files.get(KEY));
         if (keySlot.findFile(expected, slot.directory()).isEmpty()) {
             Files.delete(target);
-            Files.delete(passwordOf(target));
+            Files.delete(passwordFile(target));
             throw new IOException("the received key is not the authorised one");
         }
         return file;
-    }
-
-    private static Path passwordOf(Path key) {
-        return key.resolveSibling(key.getFileName() + ".password");
     }
 
     private byte[] encryptFor(String member, String file, byte[] record) {
@@ -294,7 +292,7 @@ public final class ClusterLogKeyManager {
         Path key = slot.directory().logKey(file);
         Map<String, byte[]> files = Map.of(
                 KEY, VoterDirectory.read(key).orElseThrow(),
-                PASSWORD, VoterDirectory.read(passwordOf(key)).orElseThrow(),
+                PASSWORD, VoterDirectory.read(passwordFile(key)).orElseThrow(),
                 RECORD, record);
         return MemberKey.wrap(MemberKey.publicKey(target.certificate()), info(member), NodeFilesCodec.encode(files));
     }

@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -210,11 +209,7 @@ public record ClusterFile(
     }
 
     private static String base64(X509Certificate certificate) {
-        try {
-            return Base64.getEncoder().encodeToString(certificate.getEncoded());
-        } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("cannot encode a parsed certificate", e);
-        }
+        return Base64.getEncoder().encodeToString(MemberKey.encode(certificate));
     }
 
     public boolean isRemoved(String id) {

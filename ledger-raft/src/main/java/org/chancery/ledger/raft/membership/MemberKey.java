@@ -1,5 +1,7 @@
 package org.chancery.ledger.raft.membership;
 
+import static org.chancery.ledger.log.FileSigningKey.passwordFile;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,7 +13,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.Signature;
@@ -23,7 +24,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Date;
-import java.util.HexFormat;
 import java.util.UUID;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -41,6 +41,7 @@ import org.bouncycastle.crypto.util.PublicKeyFactory;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 
 /**
@@ -67,7 +68,7 @@ public final class MemberKey {
 
     /** Reads the key, or creates it. */
     public static MemberKey loadOrCreate(Path file, String member) {
-        Path passwordFile = passwordOf(file);
+        Path passwordFile = passwordFile(file);
         try {
             if (VoterDirectory.read(file).isEmpty()) {
                 String password = UUID.randomUUID() + "-" + UUID.randomUUID();
@@ -98,18 +99,14 @@ public final class MemberKey {
     /** Copies a key over another. Can be repeated if interrupted. */
     public static void copy(Path from, Path to) throws IOException {
         // Password first: it invalidates the old key, and the new one is still at its source.
-        VoterDirectory.writeDurably(passwordOf(to), Files.readAllBytes(passwordOf(from)));
+        VoterDirectory.writeDurably(passwordFile(to), Files.readAllBytes(passwordFile(from)));
         VoterDirectory.writeDurably(to, Files.readAllBytes(from));
     }
 
     /** Deletes a key file and its password file. */
     public static void delete(Path file) throws IOException {
         Files.deleteIfExists(file);
-        Files.deleteIfExists(passwordOf(file));
-    }
-
-    private static Path passwordOf(Path file) {
-        return file.resolveSibling(file.getFileName() + ".password");
+        Files.deleteIfExists(passwordFile(file));
     }
 
     /** Encrypts for this member: the encapsulated key followed by the ciphertext. */
@@ -169,11 +166,19 @@ public final class MemberKey {
 
     /** Returns the key's name in the ledger: the first 16 hex digits of its SHA-256. */
     public String name() {
+        return Sha256.hex(publicKey()).substring(0, 16);
+    }
+
+    /** Returns a certificate's SHA-256, in hex. */
+    public static String fingerprint(X509Certificate certificate) {
+        return Sha256.hex(encode(certificate));
+    }
+
+    static byte[] encode(X509Certificate certificate) {
         try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(publicKey());
-            return HexFormat.of().formatHex(hash, 0, Long.BYTES);
+            return certificate.getEncoded();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("cannot encode a parsed certificate", e);
         }
     }
 

@@ -2,7 +2,6 @@ package org.chancery.ledger.raft.membership;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.Signature;
 import java.util.Arrays;
@@ -10,10 +9,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.chancery.ledger.ClusterMembership.Rejection;
 import org.chancery.ledger.MembershipChange;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SignedApproval;
 import org.chancery.ledger.raft.membership.ClusterFile.NodeEntry;
 
@@ -30,16 +28,8 @@ public record SignedMembershipChange(
 
     /** Returns the person's pseudonym, which does not name them and differs for each change. */
     static String pseudonym(MembershipChange change, String personId) {
-        try {
-            byte[] salt = MessageDigest.getInstance("SHA-256")
-                    .digest((change.list() + "\n" + change.text()).getBytes(StandardCharsets.UTF_8));
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(salt, "HmacSHA256"));
-            byte[] name = mac.doFinal(("person\0" + personId).getBytes(StandardCharsets.UTF_8));
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(name, PSEUDONYM_BYTES));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA-256", e);
-        }
+        byte[] name = Sha256.hmac(Sha256.of(change.list() + "\n" + change.text()), "person\0" + personId);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(name, PSEUDONYM_BYTES));
     }
 
     /** Signs the first approval with the member's key. */

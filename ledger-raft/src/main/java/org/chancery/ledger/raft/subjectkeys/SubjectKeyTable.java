@@ -9,13 +9,13 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.chancery.ledger.Sha256;
 
 /**
  * The subject keys and erasure tombstones as of one Raft entry.
@@ -68,17 +68,9 @@ public final class SubjectKeyTable {
     }
 
     private static ByteBuffer digest(byte[] bytes, int length) {
-        MessageDigest sha256 = sha256();
+        MessageDigest sha256 = Sha256.newDigest();
         sha256.update(bytes, 0, length);
         return ByteBuffer.wrap(sha256.digest());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
     }
 
     /** The last Raft entry that an encoded table includes. */
@@ -90,7 +82,7 @@ public final class SubjectKeyTable {
     /** Encodes the table with its checksum. */
     public synchronized byte[] encode() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         try (DataOutputStream out = new DataOutputStream(new DigestOutputStream(bytes, digest))) {
             out.writeByte(VERSION);
             out.writeLong(applied.getTerm());

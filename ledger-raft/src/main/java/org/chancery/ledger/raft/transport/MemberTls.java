@@ -1,12 +1,9 @@
 package org.chancery.ledger.raft.transport;
 
 import java.net.Socket;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -77,16 +74,7 @@ public final class MemberTls {
                         chain == null || chain.length == 0
                                 ? "no certificate"
                                 : "a certificate for " + chain[0].getSubjectX500Principal() + ", SHA-256 "
-                                        + fingerprint(chain[0]));
-            }
-        }
-
-        private static String fingerprint(X509Certificate certificate) {
-            try {
-                return HexFormat.of()
-                        .formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
-            } catch (GeneralSecurityException e) {
-                return "unknown";
+                                        + MemberKey.fingerprint(chain[0]));
             }
         }
 

@@ -3,13 +3,11 @@ package org.chancery.ledger.raft.voter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.raft.consensus.LeafDispatcher;
 import org.chancery.ledger.raft.consensus.LedgerReplica;
 import org.chancery.ledger.raft.storage.VoterDirectory;
-import org.chancery.ledger.verify.MerkleHasher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +15,6 @@ import org.slf4j.LoggerFactory;
 public final class VoterSlot {
 
     private static final Logger LOG = LoggerFactory.getLogger(VoterSlot.class);
-    private static final TreeHead EMPTY = new TreeHead(0, new Hash(MerkleHasher.empty()));
 
     private final String id;
     private final String kind;
@@ -98,7 +95,7 @@ public final class VoterSlot {
         } catch (LedgerException storeFailed) {
             LOG.debug("{} cannot read its tree head", id, storeFailed);
         }
-        return lastHeads.getOrDefault(side, EMPTY);
+        return lastHeads.getOrDefault(side, TreeHead.EMPTY);
     }
 
     /** @throws LedgerException for the first damaged store of any ledger */
