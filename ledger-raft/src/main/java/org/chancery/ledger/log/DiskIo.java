@@ -5,11 +5,13 @@ import static java.util.stream.Collectors.toCollection;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 
 /** The store's disk write operations. Tests inject failures, torn writes and lost writes here. */
@@ -65,6 +67,11 @@ public interface DiskIo {
         for (Path directory : files.keySet().stream().map(Path::getParent).collect(toCollection(LinkedHashSet::new))) {
             syncDirectory(directory);
         }
+    }
+
+    /** Writes a UTF-8 file atomically and durably. */
+    default void writeText(Path target, String text) throws IOException {
+        writeAtomically(target, List.of(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Syncs the files. On failure, none can be assumed durable. */

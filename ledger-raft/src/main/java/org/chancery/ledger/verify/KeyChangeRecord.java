@@ -48,12 +48,8 @@ record KeyChangeRecord(String origin, List<KeyEvent> events, List<OfficerSignatu
                 || !(signed.get("signature") instanceof String signature)) {
             return Optional.empty();
         }
-        try {
-            VerifierKey named = VerifierKey.parse(key);
-            return CanonicalParser.base64(signature).map(bytes -> new OfficerSignature(named, bytes));
-        } catch (MalformedTextException e) {
-            return Optional.empty();
-        }
+        return VerifierKey.tryParse(key)
+                .flatMap(named -> CanonicalParser.base64(signature).map(bytes -> new OfficerSignature(named, bytes)));
     }
 
     /**

@@ -93,11 +93,7 @@ public sealed interface KeyEvent {
     }
 
     private static Optional<VerifierKey> parseKey(Object text, String origin) {
-        try {
-            return Optional.of(VerifierKey.parse(String.valueOf(text)))
-                    .filter(key -> key.name().equals(origin));
-        } catch (MalformedTextException e) {
-            return Optional.empty();
-        }
+        return VerifierKey.tryParse(String.valueOf(text))
+                .filter(key -> key.name().equals(origin));
     }
 }

@@ -69,11 +69,9 @@ public record KeyOfficers(List<Officer> all) {
         if (until.isEmpty() || fields.length != (former ? 3 : 1)) {
             throw new MalformedTextException(line, FormatError.BAD_KEY);
         }
-        try {
-            return new Officer(VerifierKey.parse(fields[fields.length - 1]), until.getAsLong());
-        } catch (MalformedTextException e) {
-            throw new MalformedTextException(line, FormatError.BAD_KEY);
-        }
+        return VerifierKey.tryParse(fields[fields.length - 1])
+                .map(key -> new Officer(key, until.getAsLong()))
+                .orElseThrow(() -> new MalformedTextException(line, FormatError.BAD_KEY));
     }
 
     /**

@@ -34,6 +34,15 @@ public final class VerifierKey extends NotePublicKey {
         return parse(text, VerifierKey::decode);
     }
 
+    /** Like {@link #parse(String)}, but returns empty for a malformed key. */
+    public static Optional<VerifierKey> tryParse(String text) {
+        try {
+            return Optional.of(parse(text));
+        } catch (MalformedTextException e) {
+            return Optional.empty();
+        }
+    }
+
     private static Optional<VerifierKey> decode(String name, byte[] encoded) {
         return SignatureAlgorithm.decodeKey(encoded)
                 .map(key -> new VerifierKey(name, key.algorithm(), key.publicKey()));

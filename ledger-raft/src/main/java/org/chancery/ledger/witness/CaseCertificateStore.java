@@ -2,7 +2,6 @@ package org.chancery.ledger.witness;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -85,7 +84,7 @@ final class CaseCertificateStore {
     void save(CaseCertificateNote certificate) throws IOException {
         Path file = file(hash(certificate.caseName()));
         disk.createDirectories(file.getParent());
-        disk.writeAtomically(file, List.of(certificate.note().render().getBytes(StandardCharsets.UTF_8)));
+        disk.writeText(file, certificate.note().render());
     }
 
     /** Deletes a certificate, which works even on a full disk. */

@@ -1,7 +1,6 @@
 package org.chancery.ledger.witness;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -10,8 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.chancery.ledger.CertificationStatus;
-import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.CertificationPolicy;
 import org.chancery.ledger.verify.MalformedTextException;
@@ -50,7 +47,7 @@ final class CertificationPolicyFile {
     static synchronized CertificationPolicyFile open(
             Path file, String origin, List<VerifierKey> localKeys, boolean complete) {
         if (!Files.exists(file) && !localKeys.isEmpty() && complete) {
-            write(file, origin, localKeys);
+            LocalWitnessSetup.writeAtomically(file, initialText(origin, localKeys, localKeys.size()));
         }
         CertificationPolicyFile policyFile = new CertificationPolicyFile(file, origin, origin);
         policyFile.load(); // log any error at startup
@@ -87,21 +84,12 @@ final class CertificationPolicyFile {
         return new LoadResult(Optional.empty(), error);
     }
 
-    static String text(CertificationPolicy policy) {
-        return "# Whose certificates seal a case, and how many of them: see docs/how-to/run-a-witness.md.\n"
-                + policy.text();
-    }
-
-    private static void write(Path file, String origin, List<VerifierKey> localKeys) {
-        Map<String, VerifierKey> witnessKeys = new LinkedHashMap<>();
-        localKeys.forEach(key -> witnessKeys.put("witness-" + (witnessKeys.size() + 1), key));
-        String text = text(new CertificationPolicy(origin, witnessKeys, witnessKeys.size()));
-        try {
-            new FileSystemDiskIo(file.getParent())
-                    .writeAtomically(file, List.of(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (IOException e) {
-            throw new LedgerException.Unavailable("Cannot write " + file, e);
-        }
+    /** Returns an initial policy, which names the witnesses {@code witness-1}, {@code witness-2} and so on. */
+    static String initialText(String origin, List<VerifierKey> keys, int required) {
+        Map<String, VerifierKey> named = new LinkedHashMap<>();
+        keys.forEach(key -> named.put("witness-" + (named.size() + 1), key));
+        return "# The witnesses that certify a case, and how many must: see docs/how-to/run-a-witness.md.\n"
+                + new CertificationPolicy(origin, named, required).text();
     }
 
     /**

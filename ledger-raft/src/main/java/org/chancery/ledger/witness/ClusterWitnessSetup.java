@@ -6,14 +6,11 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.WitnessStatus;
-import org.chancery.ledger.verify.CertificationPolicy;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
@@ -44,13 +41,10 @@ public final class ClusterWitnessSetup {
         int majority = nodes.size() / 2 + 1;
         try {
             nodes.forEach((number, data) -> created.add(LocalWitnessSetup.open(data, number, log, clock)));
-            Map<String, VerifierKey> conformanceKeys = new LinkedHashMap<>();
-            created.forEach(
-                    one -> conformanceKeys.put("witness-" + (conformanceKeys.size() + 1), one.conformanceKey()));
             String witnessPolicy = LocalWitnessSetup.policyText(
                     log, created.stream().map(Witness::key).toList(), String.valueOf(majority));
-            String certificationPolicy =
-                    CertificationPolicyFile.text(new CertificationPolicy(log.name(), conformanceKeys, majority));
+            String certificationPolicy = CertificationPolicyFile.initialText(
+                    log.name(), created.stream().map(Witness::conformanceKey).toList(), majority);
             nodes.values().forEach(data -> {
                 LocalWitnessSetup.writeAtomically(data.resolve(LocalWitnessSetup.WITNESS_POLICY), witnessPolicy);
                 LocalWitnessSetup.writeAtomically(

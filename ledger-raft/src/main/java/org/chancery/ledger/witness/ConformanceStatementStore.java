@@ -1,7 +1,6 @@
 package org.chancery.ledger.witness;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,7 +63,7 @@ final class ConformanceStatementStore {
     /** Writes the findings first, since a statement is unusable without them. */
     void save(ConformanceStatement latest) throws IOException {
         disk.createDirectories(statementFile.getParent());
-        disk.writeAtomically(findingsFile, List.of(latest.findingsText().getBytes(StandardCharsets.UTF_8)));
-        disk.writeAtomically(statementFile, List.of(latest.note().getBytes(StandardCharsets.UTF_8)));
+        disk.writeText(findingsFile, latest.findingsText());
+        disk.writeText(statementFile, latest.note());
     }
 }

@@ -1,7 +1,6 @@
 package org.chancery.ledger.witness;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -153,8 +152,7 @@ public final class LocalWitnessSetup {
     static void writeAtomically(Path file, String text) {
         try {
             // atomically, because an existing file is treated as the operator's and never rewritten
-            new FileSystemDiskIo(file.getParent())
-                    .writeAtomically(file, List.of(text.getBytes(StandardCharsets.UTF_8)));
+            new FileSystemDiskIo(file.getParent()).writeText(file, text);
         } catch (IOException e) {
             throw new LedgerException.Unavailable("Cannot write " + file, e);
         }

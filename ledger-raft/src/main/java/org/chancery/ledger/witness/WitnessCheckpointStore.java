@@ -1,7 +1,6 @@
 package org.chancery.ledger.witness;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -85,7 +84,7 @@ final class WitnessCheckpointStore {
 
     void save(SignedNote cosigned) throws IOException {
         disk.createDirectories(directory);
-        write(directory.resolve(CHECKPOINT), cosigned);
+        disk.writeText(directory.resolve(CHECKPOINT), cosigned.render());
     }
 
     /** Stores two conflicting checkpoints. Idempotent. */
@@ -95,8 +94,8 @@ final class WitnessCheckpointStore {
             return;
         }
         disk.createDirectories(pair);
-        write(pair.resolve("cosigned"), cosigned);
-        write(pair.resolve(OTHER), other);
+        disk.writeText(pair.resolve("cosigned"), cosigned.render());
+        disk.writeText(pair.resolve(OTHER), other.render());
     }
 
     /** Lists the directories of complete pairs, each with the files {@code cosigned} and {@code other}. */
@@ -119,9 +118,5 @@ final class WitnessCheckpointStore {
         } catch (MalformedTextException e) {
             throw new IOException("not a checkpoint", e);
         }
-    }
-
-    private void write(Path file, SignedNote note) throws IOException {
-        disk.writeAtomically(file, List.of(note.render().getBytes(StandardCharsets.UTF_8)));
     }
 }

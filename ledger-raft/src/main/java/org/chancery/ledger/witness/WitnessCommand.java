@@ -21,7 +21,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.chancery.ledger.ConformanceCheckerFactory;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SiblingLogs;
 import org.chancery.ledger.verify.VerifierKey;
 import picocli.CommandLine.Command;
@@ -220,12 +219,8 @@ public final class WitnessCommand implements Callable<Integer> {
     }
 
     private VerifierKey parseKey(String text) throws StartupException {
-        try {
-            return VerifierKey.parse(text);
-        } catch (MalformedTextException e) {
-            throw new StartupException("error.key", text);
+        return VerifierKey.tryParse(text).orElseThrow(() -> new StartupException("error.key", text));
         }
-    }
 
     private String read(Path file) throws StartupException {
         try {

@@ -23,7 +23,7 @@ import java.util.zip.ZipOutputStream;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.log.LogStore;
-import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.subjectkeys.SubjectKeyTable;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
@@ -102,7 +102,7 @@ record BackupDirectory(Path root) {
 
     /** @throws LedgerException.Unavailable if it cannot be read */
     Optional<Manifest> manifest() {
-        Optional<byte[]> file = VoterDirectory.read(manifestFile());
+        Optional<byte[]> file = DataFiles.read(manifestFile());
         return file.map(bytes -> {
             Matcher text = MANIFEST.matcher(new String(bytes, StandardCharsets.UTF_8));
             try {
@@ -126,9 +126,9 @@ record BackupDirectory(Path root) {
      * @param writeExternal writes the parts stored elsewhere; runs after all space needed here has been allocated
      */
     void publish(Manifest manifest, byte[] archive, Runnable writeExternal) throws IOException {
-        VoterDirectory.writeDurably(archive(manifest.files()), archive);
+        DataFiles.writeDurably(archive(manifest.files()), archive);
         Path next = root.resolve("manifest.next");
-        VoterDirectory.writeDurably(next, manifest.text().getBytes(StandardCharsets.UTF_8));
+        DataFiles.writeDurably(next, manifest.text());
         writeExternal.run();
         Files.move(next, manifestFile(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         try (Stream<Path> all = Files.list(root)) {
@@ -143,7 +143,7 @@ record BackupDirectory(Path root) {
     /** @throws LedgerException.Unavailable if the archive is missing or altered */
     SortedMap<String, byte[]> files(Manifest manifest) {
         Path archive = archive(manifest.files());
-        byte[] bytes = VoterDirectory.read(archive).orElseThrow(() -> unusable(archive + " is missing", null));
+        byte[] bytes = DataFiles.read(archive).orElseThrow(() -> unusable(archive + " is missing", null));
         if (!Sha256.hex(bytes).equals(manifest.files())) {
             throw unusable(archive + " has been altered", null);
         }
@@ -175,15 +175,7 @@ record BackupDirectory(Path root) {
     static Stream<VerifierKey> keys(Map<String, byte[]> files) {
         return new String(files.getOrDefault("log.vkey", new byte[0]), StandardCharsets.UTF_8)
                 .lines()
-                .flatMap(line -> parseKey(line).stream());
-    }
-
-    private static Optional<VerifierKey> parseKey(String line) {
-        try {
-            return Optional.of(VerifierKey.parse(line.strip()));
-        } catch (MalformedTextException e) {
-            return Optional.empty();
-        }
+                .flatMap(line -> VerifierKey.tryParse(line.strip()).stream());
     }
 
     static byte[] pack(Map<String, byte[]> files) {

@@ -24,6 +24,7 @@ import org.chancery.ledger.raft.keys.GroupKeyRing;
 import org.chancery.ledger.raft.membership.ClusterFile;
 import org.chancery.ledger.raft.membership.MemberKey;
 import org.chancery.ledger.raft.membership.RaftMembership;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.RaftGroupStorage;
 import org.chancery.ledger.raft.storage.RaftLogFiles;
 import org.chancery.ledger.raft.storage.SideLedgerDirectory;
@@ -76,8 +77,8 @@ final class BackupRestorer {
         requireEmpty(data);
         Path next = data.resolveSibling(data.getFileName() + ".restoring");
         try {
-            RaftLogFiles.delete(next); // left over from an interrupted restore
-            VoterDirectory.createOwnerOnly(next);
+            DataFiles.deleteRecursively(next); // left over from an interrupted restore
+            DataFiles.createOwnerOnly(next);
             OptionalLong lost = restorer.buildOrRemove(next, subjectKeys, newer);
             Files.deleteIfExists(data);
             Files.move(next, data);
@@ -101,7 +102,7 @@ final class BackupRestorer {
         try {
             return build(data, subjectKeys, newer);
         } catch (RuntimeException e) {
-            RaftLogFiles.delete(data);
+            DataFiles.deleteRecursively(data);
             throw e;
         }
     }
@@ -184,7 +185,7 @@ final class BackupRestorer {
         if (standalone) {
             distributeKeys(data, voters);
             initRaftTerm(term, new RaftMembership(config.origin(), List.of()).ledgerGroup(), voters);
-            subjectKeys.ifPresent(table -> voters.forEach(voter -> VoterDirectory.writeDurably(
+            subjectKeys.ifPresent(table -> voters.forEach(voter -> DataFiles.writeDurably(
                     voter.subjectKeys(), table.copyForNewGroup().encode())));
         }
         return newer.stream()
@@ -268,7 +269,7 @@ final class BackupRestorer {
                     Optional.empty());
             Optional.ofNullable(files.get(path + SideLedgerDirectory.SHARD_SUFFIX))
                     .ifPresent(mark -> {
-                        sides.forEach(side -> VoterDirectory.writeDurably(side.shardMarker(), mark));
+                        sides.forEach(side -> DataFiles.writeDurably(side.shardMarker(), mark));
                         if (standalone) {
                             bootstrapShard(term, name, voters);
                         }
@@ -306,19 +307,19 @@ final class BackupRestorer {
                 return;
             }
             Path file = data.resolve(standalone && WITNESS_POLICY_FILES.contains(path) ? path + SAVED_SUFFIX : path);
-            VoterDirectory.createOwnerOnly(file.getParent());
-            VoterDirectory.writeDurably(file, bytes);
+            DataFiles.createOwnerOnly(file.getParent());
+            DataFiles.writeDurably(file, bytes);
         });
     }
 
     /** Copies the log keys unchanged and re-wraps the group keys, since each voter gets a new member key. */
     private void distributeKeys(Path data, List<VoterDirectory> voters) {
         VoterDirectory old = new VoterDirectory(data.resolve("backup"));
-        VoterDirectory.createOwnerOnly(old.root(), old.keys());
+        DataFiles.createOwnerOnly(old.root(), old.keys());
         String prefix = manifest.voter() + "/keys/";
         files.tailMap(prefix).forEach((path, bytes) -> {
             if (path.startsWith(prefix)) {
-                VoterDirectory.writeDurably(old.keys().resolve(path.substring(prefix.length())), bytes);
+                DataFiles.writeDurably(old.keys().resolve(path.substring(prefix.length())), bytes);
             }
         });
         GroupKeyRing group = GroupKeyRing.distribute(
@@ -327,27 +328,27 @@ final class BackupRestorer {
                 true);
         for (VoterDirectory voter : voters) {
             String id = voter.root().getFileName().toString();
-            VoterDirectory.writeDurably(
+            DataFiles.writeDurably(
                     voter.groupKeys(),
                     group.fileFor(
                             id, MemberKey.loadOrCreate(voter.memberKey(), id).certificate()));
             files.tailMap(prefix + "log").forEach((path, bytes) -> {
                 if (path.startsWith(prefix + "log")) {
-                    VoterDirectory.writeDurably(voter.keys().resolve(path.substring(prefix.length())), bytes);
+                    DataFiles.writeDurably(voter.keys().resolve(path.substring(prefix.length())), bytes);
                 }
             });
         }
-        RaftLogFiles.delete(old.root());
+        DataFiles.deleteRecursively(old.root());
     }
 
     /** Stores the last term, so that the next leader uses a later one and no term repeats in the log. */
     private static void initRaftTerm(long term, RaftGroupId group, List<VoterDirectory> voters) {
         for (VoterDirectory voter : voters) {
             Path current = new RaftGroupStorage(voter, group).logDirectory();
-            VoterDirectory.createOwnerOnly(current.getParent(), current);
-            VoterDirectory.writeDurably(
+            DataFiles.createOwnerOnly(current.getParent(), current);
+            DataFiles.writeDurably(
                     RaftLogFiles.voteFile(current),
-                    ("term=" + term + "\nvotedFor=\n").getBytes(StandardCharsets.US_ASCII));
+                    ("term=" + term + "\nvotedFor=\n"));
         }
     }
 }

@@ -1,7 +1,6 @@
 package org.chancery.ledger.raft.backup;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,8 +12,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.raft.membership.RaftMembership;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.SideLedgerDirectory;
-import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.raft.transport.LeafTransfer;
 import org.chancery.ledger.raft.transport.PeerConnections;
 import org.chancery.ledger.raft.voter.VoterSlot;
@@ -100,9 +99,9 @@ record BackupSource(VoterSlot slot, RaftMembership membership, PeerConnections c
     }
 
     private static CheckpointNote readCheckpoint(Path file) throws IOException {
-        byte[] note = VoterDirectory.read(file).orElseThrow(() -> new IOException("it has signed no checkpoint yet"));
+        String note = DataFiles.readText(file).orElseThrow(() -> new IOException("it has signed no checkpoint yet"));
         try {
-            return CheckpointNote.parse(new String(note, StandardCharsets.UTF_8));
+            return CheckpointNote.parse(note);
         } catch (MalformedTextException e) {
             throw new IOException(file + " cannot be read", e);
         }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
@@ -24,8 +23,8 @@ import org.chancery.ledger.raft.consensus.RaftSettings;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
 import org.chancery.ledger.raft.membership.MemberKey;
 import org.chancery.ledger.raft.membership.RaftMembership;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.SideLedgerDirectory;
-import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.raft.subjectkeys.SubjectKeyTransfer;
 import org.chancery.ledger.raft.transport.LeafTransfer;
 import org.chancery.ledger.raft.transport.MemberTls;
@@ -112,8 +111,8 @@ final class BackupWriter {
                 .map(ClusterNodeRegistry::membership)
                 .orElseGet(() -> new RaftMembership(
                         config.origin(),
-                        VoterDirectory.read(slot.directory().address()).stream()
-                                .map(address -> new String(address, StandardCharsets.US_ASCII).strip())
+                        DataFiles.readText(slot.directory().address()).stream()
+                                .map(String::strip)
                                 .map(address -> RaftMembership.peer(slot.id(), address, 0))
                                 .toList()));
     }
@@ -138,7 +137,7 @@ final class BackupWriter {
             throw new IOException("a ledger was added in the meantime; repeat the command");
         }
         UUID log = target.firstRecord();
-        VoterDirectory.makeOwnerOnly(target.root());
+        DataFiles.makeOwnerOnly(target.root());
         // After the leaves, so that every erasure they record is reflected in the keys.
         RaftGroupId subjectKeyGroup = source.membership().subjectKeyGroup();
         boolean unconfirmed = subjectKeys.isPresent() && !source.awaitCaughtUp(subjectKeyGroup);
@@ -171,7 +170,7 @@ final class BackupWriter {
         CheckpointNote sideCheckpoint = source.awaitCheckpoint(side.name(), cut);
         copyLeaves(source, side.name(), sideCheckpoint, target.sideStore(side.name()));
         files.put(path, sideCheckpoint.note().render().getBytes(StandardCharsets.UTF_8));
-        VoterDirectory.read(side.shardMarker()).ifPresent(mark -> {
+        DataFiles.read(side.shardMarker()).ifPresent(mark -> {
             files.put(path + SideLedgerDirectory.SHARD_SUFFIX, mark);
             files.put(path + BackupDirectory.CUT_SUFFIX, Long.toString(cut).getBytes(StandardCharsets.US_ASCII));
         });
@@ -181,7 +180,7 @@ final class BackupWriter {
     private static void write(Path file, byte[] bytes) {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            VoterDirectory.writeDurably(file, bytes);
+            DataFiles.writeDurably(file, bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -190,7 +189,7 @@ final class BackupWriter {
     /** @return the number of leaves added */
     private long copyLeaves(BackupSource source, String ledger, CheckpointNote checkpoint, Path destination)
             throws IOException {
-        VoterDirectory.createOwnerOnly(target.root(), destination.getParent(), destination);
+        DataFiles.createOwnerOnly(target.root(), destination.getParent(), destination);
         try (LogStore store = LogStore.open(destination)) {
             long before = store.size();
             boolean diverged = before > checkpoint.head().size();
@@ -219,17 +218,10 @@ final class BackupWriter {
     }
 
     private static void add(Map<String, byte[]> files, Path directory, String prefix) {
-        if (!Files.isDirectory(directory)) {
-            return;
-        }
-        try (Stream<Path> all = Files.list(directory)) {
-            all.filter(Files::isRegularFile)
-                    .filter(file -> !file.getFileName().toString().matches("node\\.lock|.*\\.(new|tmp)"))
-                    .forEach(file -> VoterDirectory.read(file)
-                            .ifPresent(bytes -> files.put(prefix + file.getFileName(), bytes)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        DataFiles.list(directory)
+                .filter(Files::isRegularFile)
+                .filter(file -> !file.getFileName().toString().matches("node\\.lock|.*\\.(new|tmp)"))
+                .forEach(file -> DataFiles.read(file).ifPresent(data -> files.put(prefix + file.getFileName(), data)));
     }
 
     private static LedgerException.Unavailable backupFailed(String reason, Exception cause) {

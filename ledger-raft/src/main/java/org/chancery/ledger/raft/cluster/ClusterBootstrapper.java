@@ -19,7 +19,7 @@ import org.chancery.ledger.raft.cluster.ClusterSetup.NodeSpec;
 import org.chancery.ledger.raft.keys.GroupKeyManager;
 import org.chancery.ledger.raft.membership.ClusterFile;
 import org.chancery.ledger.raft.membership.MemberKey;
-import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.voter.GroupTopology;
 import org.chancery.ledger.raft.voter.VoterSlot;
 import org.chancery.ledger.witness.ClusterWitnessSetup;
@@ -54,7 +54,7 @@ final class ClusterBootstrapper {
         }
         ClusterWitnessSetup.bootstrap(nodes, keys.verifierKey(), Clock.systemUTC());
         ClusterFile file = new ClusterFile(origin, toNodes(specs, voters));
-        voters.forEach(voter -> VoterDirectory.writeDurably(voter.directory().bootstrapMarker(), new byte[0]));
+        voters.forEach(voter -> DataFiles.writeDurably(voter.directory().bootstrapMarker(), new byte[0]));
         specs.forEach(spec -> file.write(spec.data())); // last, since this file marks the directory as a node's
     }
 

@@ -20,6 +20,7 @@ import org.chancery.ledger.raft.membership.ClusterFile.NodeEntry;
 import org.chancery.ledger.raft.membership.MemberKey;
 import org.chancery.ledger.raft.membership.MembershipChangeApplier;
 import org.chancery.ledger.raft.membership.RaftMembership;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.raft.transport.MemberTls;
 import org.chancery.ledger.raft.transport.NodeFilesCodec;
@@ -75,8 +76,7 @@ final class ClusterJoinClient {
 
     /** Prepares a new node under the next unused name. */
     static ClusterJoinClient forNewNode(Path data, Path clusterFile, String host, int port) {
-        String text = VoterDirectory.read(clusterFile)
-                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+        String text = DataFiles.readText(clusterFile)
                 .orElseThrow(() -> new LedgerException.Unavailable(
                         "There is no file " + clusterFile + ". Copy 'cluster' from the data directory of any node",
                         null));
@@ -222,7 +222,7 @@ final class ClusterJoinClient {
                     && !logKeys.isLogKeyFile(file.getKey())) {
                 Path target = data.resolve(file.getKey());
                 Files.createDirectories(target.getParent());
-                VoterDirectory.writeDurably(target, file.getValue());
+                DataFiles.writeDurably(target, file.getValue());
             }
         }
         if (!renewal) {
@@ -230,7 +230,7 @@ final class ClusterJoinClient {
         }
         Path next = directory.keys().resolve(NEW_KEY_FILE);
         MemberKey.copy(next, directory.memberKey());
-        VoterDirectory.writePublic(data.resolve(last), files.get(last));
+        DataFiles.writePublic(data.resolve(last), files.get(last));
         MemberKey.delete(next);
     }
 

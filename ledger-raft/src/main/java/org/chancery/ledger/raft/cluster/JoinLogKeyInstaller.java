@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.ledger.raft.keys.LogKeyFiles;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.verify.SignatureAlgorithm;
 import org.chancery.ledger.verify.VerifierKey;
@@ -55,7 +56,7 @@ record JoinLogKeyInstaller(Path data, String id) {
             files.forEach((path, bytes) -> {
                 if (path.startsWith(keysPrefix())
                         && keyFiles.isKeyFile(path.substring(keysPrefix().length()))) {
-                    VoterDirectory.writeDurably(data.resolve(path), bytes);
+                    DataFiles.writeDurably(data.resolve(path), bytes);
                 }
             });
             Optional<String> file = keyFiles.findFile(key, directory);

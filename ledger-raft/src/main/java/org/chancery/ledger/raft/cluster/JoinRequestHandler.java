@@ -1,7 +1,5 @@
 package org.chancery.ledger.raft.cluster;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +12,7 @@ import org.chancery.ledger.raft.membership.ClusterFile;
 import org.chancery.ledger.raft.membership.ClusterFile.NodeEntry;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
 import org.chancery.ledger.raft.membership.MemberKey;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.raft.transport.NodeFilesCodec;
 
@@ -82,20 +81,11 @@ public record JoinRequestHandler(
     }
 
     private static Stream<Path> listFiles(Path directory) {
-        if (!Files.isDirectory(directory)) {
-            return Stream.empty();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files
-                    .filter(Files::isRegularFile)
-                    .filter(file -> !name(file).endsWith(".new") && !name(file).endsWith(".tmp"))
-                    .filter(file -> file.toFile().length() <= MAX_FILE_BYTES
-                            || name(file).equals(ACCOUNTS))
-                    .toList()
-                    .stream();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return DataFiles.list(directory)
+                .filter(Files::isRegularFile)
+                .filter(file -> !name(file).endsWith(".new") && !name(file).endsWith(".tmp"))
+                .filter(file ->
+                        file.toFile().length() <= MAX_FILE_BYTES || name(file).equals(ACCOUNTS));
     }
 
     private static String name(Path file) {
@@ -107,6 +97,6 @@ public record JoinRequestHandler(
         if (file.toFile().length() > MAX_FILE_BYTES) {
             return new byte[0];
         }
-        return VoterDirectory.read(file).orElseThrow();
+        return DataFiles.read(file).orElseThrow();
     }
 }

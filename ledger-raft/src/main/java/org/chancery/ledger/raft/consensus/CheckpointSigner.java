@@ -14,7 +14,7 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
-import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
@@ -82,11 +82,10 @@ public final class CheckpointSigner implements AutoCloseable {
 
     private Optional<Checkpoint> readStored() {
         try {
-            Optional<byte[]> stored = VoterDirectory.read(file);
+            Optional<String> stored = DataFiles.readText(file);
             return stored.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(CheckpointNote.parse(new String(stored.get(), StandardCharsets.UTF_8))
-                            .toCheckpoint());
+                    : Optional.of(CheckpointNote.parse(stored.get()).toCheckpoint());
         } catch (MalformedTextException e) {
             LOG.warn("{} is not a checkpoint", file, e);
             return Optional.empty();
@@ -208,7 +207,7 @@ public final class CheckpointSigner implements AutoCloseable {
     }
 
     private void write(Checkpoint checkpoint) {
-        VoterDirectory.write(file, checkpoint.note().getBytes(StandardCharsets.UTF_8));
+        DataFiles.write(file, checkpoint.note().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Signs any remaining leaves and stops; the latest checkpoint stays available. */

@@ -22,7 +22,7 @@ import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.raft.membership.ClusterFile;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
 import org.chancery.ledger.raft.membership.MemberKey;
-import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.transport.NodeFilesCodec;
 import org.chancery.ledger.raft.voter.VoterSlot;
 import org.chancery.ledger.verify.KeyEvent;
@@ -275,8 +275,8 @@ public final class ClusterLogKeyManager {
                 ? keySlot.current()
                 : keySlot.newFileName();
         Path target = slot.directory().logKey(file);
-        VoterDirectory.writeDurably(passwordFile(target), files.get(PASSWORD)); // first: without it the key would be lost
-        VoterDirectory.writeDurably(target, files.get(KEY));
+        DataFiles.writeDurably(passwordFile(target), files.get(PASSWORD)); // first: without it the key would be lost
+        DataFiles.writeDurably(target, files.get(KEY));
         if (keySlot.findFile(expected, slot.directory()).isEmpty()) {
             Files.delete(target);
             Files.delete(passwordFile(target));
@@ -291,8 +291,8 @@ public final class ClusterLogKeyManager {
                 .orElseThrow(() -> new LedgerException.Unavailable("There is no node " + member, null));
         Path key = slot.directory().logKey(file);
         Map<String, byte[]> files = Map.of(
-                KEY, VoterDirectory.read(key).orElseThrow(),
-                PASSWORD, VoterDirectory.read(passwordFile(key)).orElseThrow(),
+                KEY, DataFiles.read(key).orElseThrow(),
+                PASSWORD, DataFiles.read(passwordFile(key)).orElseThrow(),
                 RECORD, record);
         return MemberKey.wrap(MemberKey.publicKey(target.certificate()), info(member), NodeFilesCodec.encode(files));
     }

@@ -24,6 +24,7 @@ import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.Pkcs11SigningKey;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
 import org.chancery.ledger.raft.membership.MemberKey;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.raft.transport.MemberTls;
 import org.chancery.ledger.raft.voter.VoterSlot;
@@ -83,7 +84,7 @@ public final class GroupKeyManager {
     /** Reloads the log signing keys from disk. A cluster node may lack them and fetch them from its peers. */
     void readLogKey() {
         logKey = signingDisabled ? Optional.empty() : openLogKey();
-        logKey.ifPresent(key -> VoterDirectory.writePublic(
+        logKey.ifPresent(key -> DataFiles.writePublic(
                 data.resolve("log.vkey"),
                 key.verifierKeys().stream()
                         .map(one -> one.text() + "\n")

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.raft.membership.MemberKey;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 
 /**
@@ -173,9 +174,8 @@ public final class GroupKeyRing {
     /** Reads the generations this member can unwrap; none if its file is missing or corrupt, or its key was lost. */
     private static Map<Long, byte[]> read(Member member) {
         Path file = member.directory().groupKeys();
-        List<String> lines = VoterDirectory.read(file)
-                .map(bytes ->
-                        new String(bytes, StandardCharsets.US_ASCII).lines().toList())
+        List<String> lines = DataFiles.readText(file)
+                .map(text -> text.lines().toList())
                 .orElse(List.of());
         return hasSupportedHeader(file, lines) ? unwrapAll(member, lines) : new LinkedHashMap<>();
     }
@@ -227,7 +227,7 @@ public final class GroupKeyRing {
         generations.forEach((id, secret) -> members.forEach(member -> appendLine(
                 file, HexFormat.of().toHexDigits(id), member.id(), member.key().publicKey(), secret)));
         byte[] bytes = file.toString().getBytes(StandardCharsets.US_ASCII);
-        members.forEach(member -> VoterDirectory.writeDurably(member.directory().groupKeys(), bytes));
+        members.forEach(member -> DataFiles.writeDurably(member.directory().groupKeys(), bytes));
     }
 
     private static void appendLine(StringBuilder file, String name, String member, byte[] publicKey, byte[] secret) {

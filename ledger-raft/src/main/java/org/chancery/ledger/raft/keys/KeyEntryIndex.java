@@ -13,6 +13,7 @@ import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.raft.membership.ClusterFile;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyOfficers;
@@ -56,12 +57,9 @@ public final class KeyEntryIndex {
     /** Attaches the voter's log. If the index file is missing, scans the whole log once. */
     void open(LogStore opened) {
         ids.clear();
-        Optional<byte[]> stored = VoterDirectory.read(file);
+        Optional<String> stored = DataFiles.readText(file);
         if (stored.isPresent()) {
-            new String(stored.get(), StandardCharsets.US_ASCII)
-                    .lines()
-                    .map(UUID::fromString)
-                    .forEach(ids::add);
+            stored.get().lines().map(UUID::fromString).forEach(ids::add);
         } else {
             for (long from = 0; from < opened.size(); from += BATCH_SIZE) {
                 long index = from;
@@ -99,7 +97,7 @@ public final class KeyEntryIndex {
     private void write() {
         StringBuilder text = new StringBuilder();
         ids.forEach(id -> text.append(id).append('\n'));
-        VoterDirectory.writeDurably(file, text.toString().getBytes(StandardCharsets.US_ASCII));
+        DataFiles.writeDurably(file, text.toString());
     }
 
     /**

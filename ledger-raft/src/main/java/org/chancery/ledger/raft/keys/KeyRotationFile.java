@@ -1,6 +1,5 @@
 package org.chancery.ledger.raft.keys;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.chancery.ledger.GroupCipher.Rotation;
 import org.chancery.ledger.GroupCipher.Rotation.Reason;
-import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.storage.DataFiles;
 
 /**
  * The {@code group.renewals} file, which lists group and member key rotations so that they can be recorded in the
@@ -23,27 +22,24 @@ record KeyRotationFile(Path data) {
     }
 
     List<Rotation> all() {
-        return VoterDirectory.read(file())
-                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-                .map(text -> text.lines()
-                        .map(line -> Arrays.asList(line.split(" ")))
-                        .map(fields -> new Rotation(
-                                fields.get(0),
-                                Reason.valueOf(fields.get(1).toUpperCase(Locale.ROOT)),
-                                fields.subList(2, fields.size())))
-                        .toList())
-                .orElse(List.of());
+        return DataFiles.readText(file()).stream()
+                .flatMap(String::lines)
+                .map(line -> Arrays.asList(line.split(" ")))
+                .map(fields -> new Rotation(
+                        fields.get(0),
+                        Reason.valueOf(fields.get(1).toUpperCase(Locale.ROOT)),
+                        fields.subList(2, fields.size())))
+                .toList();
     }
 
     void add(String key, Reason reason, Collection<String> voters) {
         List<Rotation> rotations = new ArrayList<>(all());
         rotations.add(new Rotation(key, reason, voters.stream().sorted().toList()));
-        VoterDirectory.writeDurably(
+        DataFiles.writeDurably(
                 file(),
                 rotations.stream()
                         .map(KeyRotationFile::format)
-                        .collect(Collectors.joining())
-                        .getBytes(StandardCharsets.UTF_8));
+                        .collect(Collectors.joining()));
     }
 
     private static String format(Rotation rotation) {

@@ -1,9 +1,6 @@
 package org.chancery.ledger.raft.keys;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.LogSigningKeys;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
@@ -156,18 +154,14 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
         voter.create();
         String compromisedSince =
                 pending.compromisedSince().map(since -> since + "\n").orElse("");
-        VoterDirectory.writeDurably(
+        DataFiles.writeDurably(
                 nextFile(), bytes(pending.file() + "\n" + pending.previous().text() + "\n" + compromisedSince));
         return pending;
     }
 
     /** Discards the pending key; its file is deleted when the next rotation finishes. */
     public void clearPending() {
-        try {
-            Files.deleteIfExists(nextFile());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        DataFiles.deleteIfExists(nextFile());
     }
 
     /** Returns the last active key according to these files; its private key may be lost. */
@@ -179,7 +173,7 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
     /** Returns this algorithm's key from {@code log.vkey}. */
     public Optional<VerifierKey> publishedKey() {
         return lines(data.resolve("log.vkey"))
-                .flatMap(text -> tryParseKey(text).stream())
+                .flatMap(text -> VerifierKey.tryParse(text).stream())
                 .filter(key -> key.algorithm() == algorithm)
                 .findFirst();
     }
@@ -196,8 +190,8 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
     /** Records the active key of an additional algorithm. */
     public void writeCurrent(String file, VerifierKey key) {
         String content = file + "\n" + key.text() + "\n";
-        if (!VoterDirectory.read(currentFile()).map(LogKeyFiles::text).equals(Optional.of(content))) {
-            VoterDirectory.writeDurably(currentFile(), bytes(content));
+        if (!DataFiles.readText(currentFile()).equals(Optional.of(content))) {
+            DataFiles.writeDurably(currentFile(), bytes(content));
         }
     }
 
@@ -207,26 +201,21 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
      */
     public void activate(PendingKey pending, VerifierKey key) {
         if (algorithm == SignatureAlgorithm.ED25519) {
-            VoterDirectory.writeDurably(currentFile(), bytes(pending.file() + "\n"));
+            DataFiles.writeDurably(currentFile(), bytes(pending.file() + "\n"));
         } else {
             writeCurrent(pending.file(), key);
         }
         Path policy = data.resolve("witnesses.policy");
-        VoterDirectory.read(policy)
-                .map(LogKeyFiles::text)
+        DataFiles.readText(policy)
                 .filter(text -> text.contains(pending.previous().text()))
-                .ifPresent(text -> VoterDirectory.writePublic(
+                .ifPresent(text -> DataFiles.writePublic(
                         policy, bytes(text.replace(pending.previous().text(), key.text()))));
     }
 
     /** Deletes all other keys of this algorithm, so that they cannot be stolen. */
     public void finish(PendingKey pending, List<VoterDirectory> voters) {
-        try {
-            remove(name -> isKeyFile(name) && !name.startsWith(pending.file()), voters);
-            Files.deleteIfExists(nextFile());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        remove(name -> isKeyFile(name) && !name.startsWith(pending.file()), voters);
+        clearPending();
     }
 
     /**
@@ -234,24 +223,17 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
      * no key or the new one, never the old one.
      */
     public void switchTo(PendingKey pending, VerifierKey key, VoterDirectory voter) {
-        try {
-            Files.deleteIfExists(nextFile());
-            remove(name -> isKeyFile(name) && !name.startsWith(pending.file()), List.of(voter));
-            activate(pending, key);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        clearPending();
+        remove(name -> isKeyFile(name) && !name.startsWith(pending.file()), List.of(voter));
+        activate(pending, key);
     }
 
     /** Finds the name of the voter's file that holds the key. */
     public Optional<String> findFile(VerifierKey key, VoterDirectory voter) {
-        try (Stream<Path> all = Files.list(voter.keys())) {
-            return all.filter(file -> isKeyFile(file.getFileName().toString()) && containsKey(file, key))
-                    .map(file -> file.getFileName().toString())
-                    .findFirst();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return DataFiles.list(voter.keys())
+                .filter(file -> isKeyFile(file.getFileName().toString()) && containsKey(file, key))
+                .map(file -> file.getFileName().toString())
+                .findFirst();
     }
 
     /** Tests with a signature, since a sender could pair the right certificate with another private key. */
@@ -274,31 +256,23 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
      * Removes an additional algorithm and its keys. Updates {@code log.vkey} first, which would otherwise revive it.
      */
     public void removeAlgorithm(List<VoterDirectory> voters) {
-        try {
-            Path all = data.resolve("log.vkey");
-            String others = lines(all)
-                    .filter(text -> tryParseKey(text)
-                            .filter(key -> key.algorithm() == algorithm)
-                            .isEmpty())
-                    .map(text -> text + "\n")
-                    .collect(Collectors.joining());
-            VoterDirectory.writePublic(all, bytes(others));
-            remove(this::isKeyFile, voters);
-            Files.deleteIfExists(currentFile());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Path all = data.resolve("log.vkey");
+        String others = lines(all)
+                .filter(text -> VerifierKey.tryParse(text)
+                        .filter(key -> key.algorithm() == algorithm)
+                        .isEmpty())
+                .map(text -> text + "\n")
+                .collect(Collectors.joining());
+        DataFiles.writePublic(all, bytes(others));
+        remove(this::isKeyFile, voters);
+        DataFiles.deleteIfExists(currentFile());
     }
 
-    private static void remove(Predicate<String> filter, List<VoterDirectory> voters) throws IOException {
-        for (VoterDirectory voter : voters) {
-            try (var old = Files.newDirectoryStream(
-                    voter.keys(), file -> filter.test(file.getFileName().toString()))) {
-                for (Path file : old) {
-                    Files.delete(file);
-                }
-            }
-        }
+    private static void remove(Predicate<String> filter, List<VoterDirectory> voters) {
+        voters.stream()
+                .flatMap(voter -> DataFiles.list(voter.keys()))
+                .filter(file -> filter.test(file.getFileName().toString()))
+                .forEach(DataFiles::deleteIfExists);
     }
 
     /** Returns whether a file of this name in a voter's {@code keys} belongs to this algorithm. */
@@ -310,8 +284,8 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
     public Optional<WitnessPolicy> policy() {
         Path file = data.resolve("witnesses.policy");
         try {
-            Optional<byte[]> policy = VoterDirectory.read(file);
-            return policy.isPresent() ? Optional.of(WitnessPolicy.parse(text(policy.get()))) : Optional.empty();
+            Optional<String> policy = DataFiles.readText(file);
+            return policy.isPresent() ? Optional.of(WitnessPolicy.parse(policy.get())) : Optional.empty();
         } catch (MalformedTextException e) {
             throw new LedgerException.Unavailable(file + " cannot be read (line " + e.line() + "): fix it first.", e);
         }
@@ -320,8 +294,8 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
     /** Reads {@code log.keys}; a missing file is an empty history. */
     public KeyHistory history() {
         try {
-            Optional<byte[]> file = VoterDirectory.read(data.resolve("log.keys"));
-            return file.isPresent() ? KeyHistory.parse(text(file.get())) : KeyHistory.NONE;
+            Optional<String> file = DataFiles.readText(data.resolve("log.keys"));
+            return file.isPresent() ? KeyHistory.parse(file.get()) : KeyHistory.NONE;
         } catch (MalformedTextException e) {
             throw new LedgerException.Unavailable(
                     data.resolve("log.keys") + " is damaged (line " + e.line()
@@ -336,7 +310,7 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
      * history is never wrongly published.
      */
     public static Optional<String> publishedHistory(Path data) {
-        Optional<String> file = VoterDirectory.read(data.resolve("log.keys")).map(LogKeyFiles::text);
+        Optional<String> file = DataFiles.readText(data.resolve("log.keys"));
         boolean changed = Stream.of(SignatureAlgorithm.values())
                 .map(line -> new LogKeyFiles(data, line))
                 .anyMatch(files -> !files.isInToken() && !files.current().equals(files.defaultFileName()));
@@ -345,31 +319,19 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
 
     /** Replaces {@code log.keys}. */
     public void writeHistory(KeyHistory history) {
-        VoterDirectory.writePublic(data.resolve("log.keys"), bytes(history.text()));
+        DataFiles.writePublic(data.resolve("log.keys"), bytes(history.text()));
     }
 
     private static Stream<String> lines(Path file) {
-        return VoterDirectory.read(file).map(LogKeyFiles::text).stream()
+        return DataFiles.readText(file).stream()
                 .flatMap(String::lines)
                 .map(String::strip)
                 .filter(line -> !line.isEmpty());
     }
 
     private static VerifierKey parseKey(String text) {
-        return tryParseKey(text)
+        return VerifierKey.tryParse(text)
                 .orElseThrow(() -> new LedgerException.Unavailable("Not a verifier key: " + text, null));
-    }
-
-    private static Optional<VerifierKey> tryParseKey(String text) {
-        try {
-            return Optional.of(VerifierKey.parse(text));
-        } catch (MalformedTextException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static String text(byte[] bytes) {
-        return new String(bytes, StandardCharsets.UTF_8);
     }
 
     private static byte[] bytes(String text) {

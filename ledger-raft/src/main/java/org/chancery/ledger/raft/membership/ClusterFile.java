@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.NodeRole;
-import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.storage.DataFiles;
 
 /**
  * The {@code data/cluster} file, which lists a cluster's voters and is identical on every node. The first line is
@@ -98,8 +98,8 @@ public record ClusterFile(
      * @throws LedgerException.Unavailable if the file is invalid, with the line number
      */
     public static Optional<ClusterFile> read(Path data) {
-        return VoterDirectory.read(pathIn(data))
-                .map(bytes -> parse(pathIn(data), new String(bytes, StandardCharsets.UTF_8)));
+        return DataFiles.readText(pathIn(data))
+                .map(text -> parse(pathIn(data), text));
     }
 
     /**
@@ -177,7 +177,7 @@ public record ClusterFile(
 
     /** Writes the file atomically. It is world-readable, as it holds no secrets. */
     public void write(Path data) {
-        VoterDirectory.writePublic(pathIn(data), text().getBytes(StandardCharsets.UTF_8));
+        DataFiles.writePublic(pathIn(data), text().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the file's content. */

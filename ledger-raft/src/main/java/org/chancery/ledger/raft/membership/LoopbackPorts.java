@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 
 /** Allocates loopback ports for local voters. */
@@ -38,13 +39,13 @@ public final class LoopbackPorts {
         }
         int port = configured != 0 ? configured : storedOrFree(directory, others);
         others.add(port);
-        VoterDirectory.write(directory.address(), (HOST + ":" + port + "\n").getBytes(StandardCharsets.US_ASCII));
+        DataFiles.write(directory.address(), (HOST + ":" + port + "\n").getBytes(StandardCharsets.US_ASCII));
         return port;
     }
 
     private static int storedOrFree(VoterDirectory directory, Set<Integer> others) {
-        return VoterDirectory.read(directory.address())
-                .map(bytes -> new String(bytes, StandardCharsets.US_ASCII).strip())
+        return DataFiles.readText(directory.address())
+                .map(String::strip)
                 .filter(line -> line.matches(".*:\\d{1,5}"))
                 .map(line -> Integer.parseInt(line.substring(line.lastIndexOf(':') + 1)))
                 .filter(port -> port > 0 && !others.contains(port) && isFree(port))

@@ -42,7 +42,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Sha256;
-import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.storage.DataFiles;
 
 /**
  * A member's P-256 key pair. It authenticates the member to its peers ({@code MemberTls}) and wraps group keys for it:
@@ -70,16 +70,16 @@ public final class MemberKey {
     public static MemberKey loadOrCreate(Path file, String member) {
         Path passwordFile = passwordFile(file);
         try {
-            if (VoterDirectory.read(file).isEmpty()) {
+            if (DataFiles.read(file).isEmpty()) {
                 String password = UUID.randomUUID() + "-" + UUID.randomUUID();
                 // The password first: a key whose password is missing would be lost.
-                VoterDirectory.writeDurably(passwordFile, password.getBytes(StandardCharsets.US_ASCII));
-                VoterDirectory.writeDurably(file, create(member, password.toCharArray()));
+                DataFiles.writeDurably(passwordFile, password);
+                DataFiles.writeDurably(file, create(member, password.toCharArray()));
             }
-            byte[] password = VoterDirectory.read(passwordFile)
+            byte[] password = DataFiles.read(passwordFile)
                     .orElseThrow(() -> new IOException("its password " + passwordFile + " is missing"));
             return read(
-                    VoterDirectory.read(file).orElseThrow(),
+                    DataFiles.read(file).orElseThrow(),
                     new String(password, StandardCharsets.US_ASCII).strip().toCharArray());
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
             throw new LedgerException.Unavailable("Member key " + file + " cannot be used: " + e, e);
@@ -99,8 +99,8 @@ public final class MemberKey {
     /** Copies a key over another. Can be repeated if interrupted. */
     public static void copy(Path from, Path to) throws IOException {
         // Password first: it invalidates the old key, and the new one is still at its source.
-        VoterDirectory.writeDurably(passwordFile(to), Files.readAllBytes(passwordFile(from)));
-        VoterDirectory.writeDurably(to, Files.readAllBytes(from));
+        DataFiles.writeDurably(passwordFile(to), Files.readAllBytes(passwordFile(from)));
+        DataFiles.writeDurably(to, Files.readAllBytes(from));
     }
 
     /** Deletes a key file and its password file. */

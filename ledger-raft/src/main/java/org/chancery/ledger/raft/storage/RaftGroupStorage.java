@@ -37,7 +37,7 @@ public record RaftGroupStorage(VoterDirectory directory, RaftGroupId group) {
         if (!stateEmpty || first.equals(Optional.of(0L))) {
             return false;
         }
-        RaftLogFiles.delete(logDirectory().getParent());
+        DataFiles.deleteRecursively(logDirectory().getParent());
         return true;
     }
 
@@ -47,7 +47,7 @@ public record RaftGroupStorage(VoterDirectory directory, RaftGroupId group) {
      */
     public void bootstrap(List<RaftPeer> initialVoters) {
         if (!hasVoteRecord() && RaftLogFiles.firstIndex(logDirectory()).isEmpty()) {
-            RaftLogFiles.delete(logDirectory().getParent()); // partly created, and has never voted
+            DataFiles.deleteRecursively(logDirectory().getParent()); // partly created, and has never voted
         } else if (voters().isEmpty()) {
             RaftLogFiles.writeVoters(logDirectory(), initialVoters);
         }

@@ -1,7 +1,6 @@
 package org.chancery.ledger.raft.storage;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -13,7 +12,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
@@ -45,17 +43,20 @@ public final class RaftLogFiles {
 
     /** Index of the first entry that is on disk in {@code <group>/current}; empty if there is no segment. */
     public static Optional<Long> firstIndex(Path current) {
-        if (!Files.isDirectory(current)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> files = Files.list(current)) {
-            return files.map(file -> SEGMENT.matcher(file.getFileName().toString()))
-                    .filter(Matcher::matches)
-                    .map(name -> Long.parseLong(name.group(1)))
-                    .min(Comparator.naturalOrder());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return DataFiles.list(current)
+                .map(file -> SEGMENT.matcher(file.getFileName().toString()))
+                .filter(Matcher::matches)
+                .map(name -> Long.parseLong(name.group(1)))
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Lists the segments, oldest first. */
+    static List<LogSegmentPath> listSegments(Path current) {
+        return DataFiles.list(current)
+                .map(LogSegmentPath::matchLogSegment)
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
+                .toList();
     }
 
     /**
@@ -66,14 +67,8 @@ public final class RaftLogFiles {
      * @throws LedgerException.Unavailable if the log is damaged; its end is then unknown and it is left untouched
      */
     static void dropIfBehind(Path current, long applied) {
-        if (!Files.isDirectory(current)) {
-            return;
-        }
-        try (Stream<Path> files = Files.list(current)) {
-            List<LogSegmentPath> segments = files.map(LogSegmentPath::matchLogSegment)
-                    .filter(Objects::nonNull)
-                    .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
-                    .toList();
+        try {
+            List<LogSegmentPath> segments = listSegments(current);
             if (segments.isEmpty() || lastIndex(segments) >= applied) {
                 return;
             }
@@ -148,26 +143,12 @@ public final class RaftLogFiles {
 
     /** Stores these peers as the initial configuration, as the first leader would in its first entry. */
     static void writeVoters(Path current, List<RaftPeer> peers) {
-        VoterDirectory.writeDurably(
+        DataFiles.writeDurably(
                 current.resolve(CONFIGURATION_FILE),
                 LogEntryProto.newBuilder()
                         .setConfigurationEntry(
                                 RaftConfigurationProto.newBuilder().addAllPeers(ProtoUtils.toRaftPeerProtos(peers)))
                         .build()
                         .toByteArray());
-    }
-
-    /** Deletes a group's directory. */
-    public static void delete(Path group) {
-        if (!Files.exists(group)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(group)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

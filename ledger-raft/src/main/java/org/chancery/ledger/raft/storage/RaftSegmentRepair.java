@@ -1,15 +1,13 @@
 package org.chancery.ledger.raft.storage;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
@@ -71,23 +69,17 @@ final class RaftSegmentRepair {
             if (found.isPresent()) {
                 truncate(found.get());
             }
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             throw new LedgerException.Unavailable(
                     "The Raft log in " + current + " cannot be read: " + e + ". " + RaftLogFiles.remedy(current), e);
         }
     }
 
-    private static Optional<Path> findOpenSegment(Path current) throws IOException {
-        if (!Files.isDirectory(current)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> files = Files.list(current)) {
-            return files.map(LogSegmentPath::matchLogSegment)
-                    .filter(Objects::nonNull)
-                    .max(Comparator.comparing(LogSegmentPath::getStartEnd))
-                    .filter(newest -> newest.getPath().getFileName().toString().startsWith(OPEN_PREFIX))
-                    .map(LogSegmentPath::getPath);
-        }
+    private static Optional<Path> findOpenSegment(Path current) {
+        return RaftLogFiles.listSegments(current).reversed().stream()
+                .findFirst()
+                .map(LogSegmentPath::getPath)
+                .filter(newest -> newest.getFileName().toString().startsWith(OPEN_PREFIX));
     }
 
     private static void truncate(Path file) throws IOException {

@@ -1,13 +1,9 @@
 package org.chancery.ledger.raft.storage;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.verify.CanonicalParser;
@@ -20,21 +16,13 @@ public record SideLedgerDirectory(VoterDirectory voter, String name) {
 
     /** Lists the voter's side ledgers. */
     public static List<SideLedgerDirectory> list(VoterDirectory voter) {
-        Path all = voter.sideLedgers();
-        if (!Files.isDirectory(all)) {
-            return List.of();
-        }
-        try (Stream<Path> directories = Files.list(all)) {
-            return directories
-                    .filter(Files::isDirectory)
-                    .map(directory -> directory.getFileName().toString())
-                    .filter(name -> name.matches(SideLedgerService.NAME_PATTERN))
-                    .sorted()
-                    .map(name -> new SideLedgerDirectory(voter, name))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return DataFiles.list(voter.sideLedgers())
+                .filter(Files::isDirectory)
+                .map(directory -> directory.getFileName().toString())
+                .filter(name -> name.matches(SideLedgerService.NAME_PATTERN))
+                .sorted()
+                .map(name -> new SideLedgerDirectory(voter, name))
+                .toList();
     }
 
     /** The permanent log. */
@@ -56,23 +44,19 @@ public record SideLedgerDirectory(VoterDirectory voter, String name) {
 
     /** Returns the initial voters; empty unless this voter is currently bootstrapping the group. */
     public Optional<List<String>> initialVoters() {
-        return VoterDirectory.read(bootstrapMarker())
-                .map(bytes -> new String(bytes, StandardCharsets.UTF_8).lines().toList());
+        return DataFiles.readText(bootstrapMarker())
+                .map(text -> text.lines().toList());
     }
 
     /** Durably records the voters with which the group is being created. */
     public void markBootstrapping(List<String> initialVoters) {
-        VoterDirectory.writeDurably(
-                bootstrapMarker(), String.join("\n", initialVoters).getBytes(StandardCharsets.UTF_8));
+        DataFiles.writeDurably(
+                bootstrapMarker(), String.join("\n", initialVoters));
     }
 
     /** Ends the bootstrap once the group has a leader. From then on, an empty directory means lost data. */
     public void clearBootstrapMarker() {
-        try {
-            Files.deleteIfExists(bootstrapMarker());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        DataFiles.deleteIfExists(bootstrapMarker());
     }
 
     /** Written before the ledger's directory, so a crash never leaves a shard that looks like a plain side ledger. */
@@ -82,8 +66,8 @@ public record SideLedgerDirectory(VoterDirectory voter, String name) {
 
     /** Returns the main ledger leaf that created this shard; empty if it is not a shard. */
     public Optional<Long> shardSince() {
-        return VoterDirectory.read(shardMarker())
-                .map(bytes -> CanonicalParser.number(new String(bytes, StandardCharsets.US_ASCII))
+        return DataFiles.readText(shardMarker())
+                .map(text -> CanonicalParser.number(text)
                         .orElseThrow(() -> new LedgerException.DamagedStore(
                                 shardMarker().toString(),
                                 0,
@@ -93,12 +77,12 @@ public record SideLedgerDirectory(VoterDirectory voter, String name) {
 
     /** Durably records that the ledger is a shard, added by this main ledger leaf. */
     public void markShard(long leaf) {
-        VoterDirectory.createOwnerOnly(voter.sideLedgers());
-        VoterDirectory.writeDurably(shardMarker(), Long.toString(leaf).getBytes(StandardCharsets.US_ASCII));
+        DataFiles.createOwnerOnly(voter.sideLedgers());
+        DataFiles.writeDurably(shardMarker(), Long.toString(leaf));
     }
 
     /** Creates the ledger's directories, owner-only. */
     public void create() {
-        VoterDirectory.createOwnerOnly(voter.sideLedgers(), voter.sideLedgers().resolve(name), store());
+        DataFiles.createOwnerOnly(voter.sideLedgers(), voter.sideLedgers().resolve(name), store());
     }
 }

@@ -1,6 +1,5 @@
 package org.chancery.ledger.raft.storage;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,9 +60,8 @@ public record SideLedgerProgress(long next, long initialSize, Set<String> ledger
 
     /** Reads the file; empty if it is missing or corrupt, in which case the voter starts over. */
     public static Optional<SideLedgerProgress> read(VoterDirectory directory) {
-        return VoterDirectory.read(directory.progressFile())
-                .flatMap(bytes ->
-                        parse(new String(bytes, StandardCharsets.UTF_8).lines().toList()));
+        return DataFiles.readText(directory.progressFile())
+                .flatMap(text -> parse(text.lines().toList()));
     }
 
     private static Optional<SideLedgerProgress> parse(List<String> lines) {
@@ -102,6 +100,6 @@ public record SideLedgerProgress(long next, long initialSize, Set<String> ledger
                         .append(' ')
                         .append(indexed.anchor().head().root().base64())
                         .append('\n'));
-        VoterDirectory.writeDurably(directory.progressFile(), text.toString().getBytes(StandardCharsets.UTF_8));
+        DataFiles.writeDurably(directory.progressFile(), text.toString());
     }
 }

@@ -1,14 +1,7 @@
 package org.chancery.ledger.raft.storage;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The files of one voter. All are owner-only on file systems that support it.
@@ -35,11 +28,7 @@ public record VoterDirectory(Path root) {
 
     /** Ends the bootstrap once the groups have leaders. From then on, an empty directory means lost data. */
     public void clearBootstrapMarker() {
-        try {
-            Files.deleteIfExists(bootstrapMarker());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        DataFiles.deleteIfExists(bootstrapMarker());
     }
 
     /** The permanent log. */
@@ -68,11 +57,7 @@ public record VoterDirectory(Path root) {
     }
 
     public void deleteProgressFile() {
-        try {
-            Files.deleteIfExists(progressFile());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        DataFiles.deleteIfExists(progressFile());
     }
 
     public Path keys() {
@@ -116,95 +101,6 @@ public record VoterDirectory(Path root) {
 
     /** Creates any missing directories. */
     public void create() {
-        createOwnerOnly(root, raft(), store(), keys(), subjectsDirectory(), sideLedgers());
-    }
-
-    /** Creates the directories if missing and makes them owner-only. List parents before children. */
-    public static void createOwnerOnly(Path... directories) {
-        try {
-            for (Path directory : directories) {
-                Files.createDirectories(directory);
-                setPermissions(directory, "rwx------");
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Restricts files written with default permissions, so that copies of them are restricted too. */
-    public static void makeOwnerOnly(Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                setPermissions(file, "rw-------");
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Reads a file; empty if it does not exist. */
-    public static Optional<byte[]> read(Path file) {
-        try {
-            return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Atomically replaces a small owner-only file. */
-    public static void write(Path file, byte[] content) {
-        write(file, content, false);
-    }
-
-    /** Like {@link #write}, and durable on return. */
-    public static void writeDurably(Path file, byte[] content) {
-        write(file, content, true);
-    }
-
-    /** Like {@link #writeDurably}, but world-readable. */
-    public static void writePublic(Path file, byte[] content) {
-        writeDurably(file, content);
-        try {
-            setPermissions(file, "rw-r--r--");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void write(Path file, byte[] content, boolean sync) {
-        Path temp = file.resolveSibling(file.getFileName() + ".new");
-        try {
-            Files.deleteIfExists(temp);
-            Files.createFile(temp);
-            setPermissions(temp, "rw-------");
-            try (var out = new java.io.FileOutputStream(temp.toFile())) {
-                out.write(content);
-                if (sync) {
-                    out.getFD().sync();
-                }
-            }
-            Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            if (sync) {
-                syncDirectory(file.toAbsolutePath().getParent());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void syncDirectory(Path directory) throws IOException {
-        try (var channel = java.nio.channels.FileChannel.open(directory)) {
-            channel.force(true);
-        }
-    }
-
-    private static void setPermissions(Path path, String permissions) throws IOException {
-        if (isPosix(path)) {
-            Files.setPosixFilePermissions(path, Set.copyOf(PosixFilePermissions.fromString(permissions)));
-        }
-    }
-
-    private static boolean isPosix(Path path) {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+        DataFiles.createOwnerOnly(root, raft(), store(), keys(), subjectsDirectory(), sideLedgers());
     }
 }

@@ -21,6 +21,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.DurableStateMachine;
 import org.chancery.ledger.raft.storage.RaftLogFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
@@ -66,7 +67,7 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
     }
 
     private static SubjectKeyTable read(Path file) {
-        Optional<byte[]> bytes = VoterDirectory.read(file);
+        Optional<byte[]> bytes = DataFiles.read(file);
         try {
             return bytes.map(SubjectKeyTable::decode).orElseGet(SubjectKeyTable::new);
         } catch (IllegalArgumentException e) {
@@ -100,7 +101,7 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
     public synchronized long takeSnapshot() throws IOException {
         byte[] bytes = table.encode();
         try {
-            VoterDirectory.writeDurably(file, bytes);
+            DataFiles.writeDurably(file, bytes);
             snapshotPending = false;
         } catch (UncheckedIOException e) {
             snapshotPending = true;

@@ -33,8 +33,8 @@ import org.chancery.ledger.raft.consensus.LedgerStateMachine;
 import org.chancery.ledger.raft.consensus.LogObserver;
 import org.chancery.ledger.raft.consensus.RaftVoter;
 import org.chancery.ledger.raft.membership.RaftMembership;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.RaftGroupStorage;
-import org.chancery.ledger.raft.storage.RaftLogFiles;
 import org.chancery.ledger.raft.storage.SideLedgerDirectory;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.raft.transport.LeafTransfer;
@@ -175,7 +175,7 @@ public final class SideLedgerRegistry implements AutoCloseable {
                         group,
                         target);
                 Files.createDirectories(target.getParent());
-                RaftLogFiles.delete(target);
+                DataFiles.deleteRecursively(target);
                 Files.move(group, target, StandardCopyOption.ATOMIC_MOVE);
             }
             return !orphans.isEmpty();

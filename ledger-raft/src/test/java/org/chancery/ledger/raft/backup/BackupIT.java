@@ -30,7 +30,7 @@ import org.chancery.ledger.raft.group.LedgerClusterFixture;
 import org.chancery.ledger.raft.group.LocalVoterGroup;
 import org.chancery.ledger.raft.group.VoterGroupFixture;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
-import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -141,7 +141,7 @@ class BackupIT {
             Path checkpoint = temp.resolve("data/voter-1/sides/readings/checkpoint");
             VoterGroupFixture.await(
                     "a checkpoint on the disk",
-                    () -> new String(VoterDirectory.read(checkpoint).orElseThrow(), StandardCharsets.UTF_8)
+                    () -> new String(DataFiles.read(checkpoint).orElseThrow(), StandardCharsets.UTF_8)
                             .contains(before.root().base64()));
             backUpAllEntries(group, Optional.empty());
         }

@@ -27,8 +27,8 @@ import org.chancery.ledger.SideLedgerService.Status;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.raft.cluster.MembershipEntryFixture;
 import org.chancery.ledger.raft.membership.RaftMembership;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.RaftGroupStorage;
-import org.chancery.ledger.raft.storage.RaftLogFiles;
 import org.chancery.ledger.raft.storage.SideLedgerDirectory;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.verify.AnchorVerifier;
@@ -193,7 +193,7 @@ class SideLedgersIT {
         }
         for (String voter : VOTERS) {
             SideLedgerDirectory directory = new SideLedgerDirectory(new VoterDirectory(data.resolve(voter)), NAME);
-            RaftLogFiles.delete(directory.store());
+            DataFiles.deleteRecursively(directory.store());
             try (Stream<Path> files = Files.list(raftDirectory(voter).resolve("current"))) {
                 for (Path file : files.toList()) {
                     if (!file.endsWith("raft-meta")) {

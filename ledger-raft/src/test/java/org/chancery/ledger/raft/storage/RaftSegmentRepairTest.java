@@ -247,7 +247,7 @@ class RaftSegmentRepairTest {
             VoterGroupFixture.awaitEqualHeads(group);
         }
         // The store is not synced after each entry; simulate the loss of the last one.
-        RaftLogFiles.delete(voter.store());
+        DataFiles.deleteRecursively(voter.store());
         copy(before, voter.store());
         file = openSegment(voter);
         byte[] intact = Files.readAllBytes(file);
