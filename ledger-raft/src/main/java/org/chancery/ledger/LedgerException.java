@@ -82,6 +82,10 @@ public abstract sealed class LedgerException extends RuntimeException {
 
     /** The node is closed or could not be started. */
     public static final class Unavailable extends LedgerException {
+        public Unavailable(String description) {
+            super(description, null);
+        }
+
         public Unavailable(String description, Throwable cause) {
             super(description, cause);
         }

@@ -60,8 +60,7 @@ sealed interface JournalFrame {
                 throw new LedgerException.Unavailable(
                         "The ledger was written by another version of Chancery: its journal has format " + version
                                 + ", this version reads " + VERSION
-                                + ". Nothing is damaged and nothing was changed; use the version that wrote it.",
-                        null);
+                                + ". Nothing is damaged and nothing was changed; use the version that wrote it.");
             }
         }
 

@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Hash;
@@ -157,14 +158,7 @@ public final class LogStore implements TileReader, AutoCloseable {
 
     /** Returns the leaves {@code [from, to)} in order, fewer at the end of the log. */
     public List<Leaf> leaves(long from, long to) {
-        return read(() -> {
-            long end = Math.min(to, state.tree().size());
-            if (from >= end) {
-                return List.of();
-            }
-            requireRange(from, end);
-            return state.leaves(from, end);
-        });
+        return readRange(from, to, state::leaves);
     }
 
     /**
@@ -172,13 +166,17 @@ public final class LogStore implements TileReader, AutoCloseable {
      * parts.
      */
     public List<byte[]> publicParts(long from, long to) {
+        return readRange(from, to, state::publicParts);
+    }
+
+    private <T> List<T> readRange(long from, long to, BiFunction<Long, Long, List<T>> reader) {
         return read(() -> {
             long end = Math.min(to, state.tree().size());
             if (from >= end) {
                 return List.of();
             }
             requireRange(from, end);
-            return state.publicParts(from, end);
+            return reader.apply(from, end);
         });
     }
 
@@ -294,7 +292,7 @@ public final class LogStore implements TileReader, AutoCloseable {
 
     private void requireUsable() {
         if (closed) {
-            throw new LedgerException.Unavailable("The ledger store is closed", null);
+            throw new LedgerException.Unavailable("The ledger store is closed");
         }
         failure.ifPresent(e -> {
             throw unusable(e);
@@ -318,7 +316,8 @@ public final class LogStore implements TileReader, AutoCloseable {
         }
     }
 
-    private static void requireSizes(LedgerEntry record) {
+    /** @throws LedgerException.TooLarge if a part is longer than the log accepts */
+    public static void requireSizes(LedgerEntry record) {
         requireSize("public", record.publicPart().length, Ledger.MAX_PUBLIC_BYTES);
         requireSize("private", record.privatePart().length, Ledger.MAX_PRIVATE_BYTES);
     }

@@ -137,7 +137,7 @@ final class LogStoreState implements AutoCloseable {
             }
         }
         if (!tree.root().equals(header.root())) {
-            throw StoreErrors.damaged(directory, directory.resolve("journal"), 0, "its first frame is inconsistent");
+            throw StoreErrors.damagedJournal(directory, 0, "its first frame is inconsistent");
         }
     }
 
@@ -226,7 +226,7 @@ final class LogStoreState implements AutoCloseable {
 
     private void requireInOrder(boolean inOrder, long position) {
         if (!inOrder) {
-            throw StoreErrors.damaged(directory, directory.resolve("journal"), position, "its frames are out of order");
+            throw StoreErrors.damagedJournal(directory, position, "its frames are out of order");
         }
     }
 
@@ -290,11 +290,8 @@ final class LogStoreState implements AutoCloseable {
 
     private void requireHash(long index, byte[] publicPart, long position) {
         if (!Arrays.equals(MerkleHasher.leaf(publicPart), tree.leafHash(index))) {
-            throw StoreErrors.damaged(
-                    directory,
-                    directory.resolve("journal"),
-                    position,
-                    "leaf " + index + " does not match its hash in the tree");
+            throw StoreErrors.damagedJournal(
+                    directory, position, "leaf " + index + " does not match its hash in the tree");
         }
     }
 
@@ -365,10 +362,10 @@ final class LogStoreState implements AutoCloseable {
         JournalFrame frame;
         try {
             frame = journal.read(position)
-                    .orElseThrow(() -> StoreErrors.damaged(
-                            directory, directory.resolve("journal"), position, "a frame is corrupt"));
+                    .orElseThrow(() -> StoreErrors.damagedJournal(
+                            directory, position, "a frame is corrupt"));
         } catch (IOException e) {
-            throw StoreErrors.damaged(directory, directory.resolve("journal"), position, "it cannot be read: " + e);
+            throw StoreErrors.damagedJournal(directory, position, "it cannot be read: " + e);
         }
         requireInOrder(frame instanceof JournalFrame.Header == (position == 0), position);
         requireInOrder(frame instanceof JournalFrame.LeafAdded == isLeafPosition(position), position);

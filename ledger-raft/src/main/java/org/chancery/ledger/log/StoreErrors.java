@@ -17,4 +17,8 @@ final class StoreErrors {
                         + directory.toAbsolutePath()
                         + " away and restart: the node then copies the whole log from its peers");
     }
+
+    static LedgerException.DamagedStore damagedJournal(Path directory, long offset, String problem) {
+        return damaged(directory, directory.resolve("journal"), offset, problem);
+    }
 }

@@ -136,8 +136,8 @@ final class TileFileWriter {
         if (frame.isPresent() && frame.get() instanceof JournalFrame.LeafAdded leaf && leaf.index() == index) {
             return new Leaf(index, leaf.term(), leaf.id(), leaf.publicPart(), leaf.privatePart());
         }
-        throw StoreErrors.damaged(
-                directory, directory.resolve("journal"), position, "leaf " + index + " does not match its checksum");
+        throw StoreErrors.damagedJournal(
+                directory, position, "leaf " + index + " does not match its checksum");
     }
 
     /** Reads only the public part and verifies it against the leaf hash. */
@@ -145,11 +145,8 @@ final class TileFileWriter {
         try {
             return journal.readPublicPart(position)
                     .filter(part -> Arrays.equals(MerkleHasher.leaf(part), leafHash))
-                    .orElseThrow(() -> StoreErrors.damaged(
-                            directory,
-                            directory.resolve("journal"),
-                            position,
-                            "leaf " + index + " does not match its hash in the tree"));
+                    .orElseThrow(() -> StoreErrors.damagedJournal(
+                            directory, position, "leaf " + index + " does not match its hash in the tree"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -144,7 +144,7 @@ final class CheckerRecordFile implements Closeable {
 
     private void put(byte[] key, byte[] payload) {
         if (broken || payload.length > CheckerRecordIndex.MAX_LENGTH || length > CheckerRecordIndex.MAX_OFFSET) {
-            throw new LedgerException.Unavailable("No more checker state can be stored in " + file, null);
+            throw new LedgerException.Unavailable("No more checker state can be stored in " + file);
         }
         byte[] record = ByteBuffer.allocate(HEADER_BYTES + payload.length)
                 .putInt(payload.length)

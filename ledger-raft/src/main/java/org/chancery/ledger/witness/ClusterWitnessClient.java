@@ -64,10 +64,10 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
             case "409" ->
                 new AddCheckpointResponse.Conflict(CanonicalParser.number(body)
                         .orElseThrow(
-                                () -> new LedgerException.Unavailable(member + " returned 409 without a size", null)));
+                                () -> new LedgerException.Unavailable(member + " returned 409 without a size")));
             default ->
                 throw new LedgerException.Unavailable(
-                        "The witness of " + member + " did not cosign: " + status + " " + body, null);
+                        "The witness of " + member + " did not cosign: " + status + " " + body);
         };
     }
 

@@ -288,8 +288,7 @@ public final class ConformanceAttestor implements AutoCloseable {
     private LedgerException backoffError() {
         return new LedgerException.Unavailable(
                 resetReason + ". The results were discarded, and the entries will be read again after "
-                        + retryAt.truncatedTo(ChronoUnit.SECONDS),
-                null);
+                        + retryAt.truncatedTo(ChronoUnit.SECONDS));
     }
 
     private ConformanceStatement sign(TreeHead head, List<ConformanceFinding> findings) {

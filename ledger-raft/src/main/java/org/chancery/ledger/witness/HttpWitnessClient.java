@@ -64,7 +64,7 @@ record HttpWitnessClient(BoundedHttpClient http, URI prefix, WitnessKey key) imp
                     .filter(line -> line.name().equals(key.name()) && line.keyId() == key.keyId())
                     .findFirst()
                     .orElseThrow(() -> new LedgerException.Unavailable(
-                            key.name() + " did not cosign: its response has no signature by " + key.text(), null));
+                            key.name() + " did not cosign: its response has no signature by " + key.text()));
         } catch (MalformedTextException e) {
             throw new LedgerException.Unavailable(
                     key.name() + " did not cosign: its response is not a signature line", e);

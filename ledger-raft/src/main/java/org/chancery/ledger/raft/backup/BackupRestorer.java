@@ -113,8 +113,7 @@ final class BackupRestorer {
                 throw new LedgerException.Unavailable(
                         "Nothing was restored: " + data
                                 + " is not empty. Choose a new directory; keep this one, as it may hold"
-                                + " what the backup lacks",
-                        null);
+                                + " what the backup lacks");
             }
         } catch (IOException e) {
             throw new LedgerException.Unavailable("Nothing was restored: " + data + " cannot be used: " + e, e);
@@ -150,15 +149,14 @@ final class BackupRestorer {
             BackupDirectory.SubjectKeysFile saved = BackupDirectory.SubjectKeysFile.decode(Files.readAllBytes(file));
             if (!saved.log().equals(backup.firstRecord())) {
                 throw new LedgerException.Unavailable(
-                        "Nothing was restored: the subject keys in " + file + " belong to another log", null);
+                        "Nothing was restored: the subject keys in " + file + " belong to another log");
             }
             if (saved.size() >= manifest.checkpoint().head().size()) {
                 return saved.table();
             }
             throw new LedgerException.Unavailable(
                     "Nothing was restored: the subject keys in " + file
-                            + " are older than the backup and could bring back erased data",
-                    null);
+                            + " are older than the backup and could bring back erased data");
         } catch (IOException | IllegalArgumentException e) {
             throw new LedgerException.Unavailable(
                     "Nothing was restored: " + file + " is not a subject key backup file", e);

@@ -83,8 +83,7 @@ final class ClusterBootstrapper {
                 try (var files = Files.list(spec.data())) {
                     if (files.anyMatch(file -> file.getFileName().toString().startsWith("voter-"))) {
                         throw new LedgerException.Unavailable(
-                                spec.data() + " already holds a voter. Nothing was changed; choose new directories",
-                                null);
+                                spec.data() + " already holds a voter. Nothing was changed; choose new directories");
                     }
                 }
             } catch (IOException e) {

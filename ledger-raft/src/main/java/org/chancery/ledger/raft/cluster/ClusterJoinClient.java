@@ -78,8 +78,7 @@ final class ClusterJoinClient {
     static ClusterJoinClient forNewNode(Path data, Path clusterFile, String host, int port) {
         String text = DataFiles.readText(clusterFile)
                 .orElseThrow(() -> new LedgerException.Unavailable(
-                        "There is no file " + clusterFile + ". Copy 'cluster' from the data directory of any node",
-                        null));
+                        "There is no file " + clusterFile + ". Copy 'cluster' from the data directory of any node"));
         ClusterFile list = ClusterFile.parse(clusterFile, text);
         int last = Stream.concat(
                         list.nodes().stream().map(NodeEntry::id),
@@ -103,7 +102,7 @@ final class ClusterJoinClient {
             if (id.filter(name -> new VoterDirectory(data.resolve(name)).hasStore())
                     .isPresent()) {
                 throw new LedgerException.Unavailable(
-                        data + " already holds a voter. Nothing was changed; choose a new directory", null);
+                        data + " already holds a voter. Nothing was changed; choose a new directory");
             }
             return id;
         } catch (IOException e) {
@@ -115,12 +114,12 @@ final class ClusterJoinClient {
     static ClusterJoinClient forRenewal(Path data) {
         ClusterFile list = ClusterFile.read(data)
                 .orElseThrow(() -> new LedgerException.Unavailable(
-                        data + " does not belong to a cluster node. Nothing was changed", null));
+                        data + " does not belong to a cluster node. Nothing was changed"));
         NodeEntry old = list.nodes().stream()
                 .filter(one -> Files.isDirectory(data.resolve(one.id())))
                 .findFirst()
                 .orElseThrow(() -> new LedgerException.Unavailable(
-                        "None of the cluster's voters has its directory in " + data + ". Nothing was changed", null));
+                        "None of the cluster's voters has its directory in " + data + ". Nothing was changed"));
         return new ClusterJoinClient(data, list, old.id(), old.host(), old.port(), true);
     }
 
@@ -204,8 +203,7 @@ final class ClusterJoinClient {
                 "No two nodes sent the same trust configuration: " + responses.describeDifferences()
                         + ". One of them may be compromised, or these files were changed on some nodes only. "
                         + data
-                        + " was not completed: compare the files, make them identical on all nodes, and repeat the command",
-                null);
+                        + " was not completed: compare the files, make them identical on all nodes, and repeat the command");
     }
 
     /** Writes the files, with the node list last as the commit point. The staged key is deleted only after that. */
@@ -241,8 +239,7 @@ final class ClusterJoinClient {
             throw new LedgerException.Unavailable(
                     "The cluster's accounts.json is too long to be sent (over 2 MB). Nothing was lost: copy it from a"
                             + " node that you trust to " + target
-                            + ", make it owner-only, and repeat the command",
-                    null);
+                            + ", make it owner-only, and repeat the command");
         }
     }
 }

@@ -187,8 +187,7 @@ public final class DefaultClusterMembership implements ClusterMembership {
                     "According to the Raft log " + description
                             + ", but no ledger entry authorises that: the leader may be"
                             + " compromised. This voter has stopped; compare the node lists on the other nodes, and remove"
-                            + " the node that was the leader",
-                    null);
+                            + " the node that was the leader");
         }
     }
 

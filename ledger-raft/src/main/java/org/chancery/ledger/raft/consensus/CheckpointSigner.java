@@ -109,8 +109,7 @@ public final class CheckpointSigner implements AutoCloseable {
     /** @throws LedgerException.Unavailable if this voter has never had a key */
     public synchronized Checkpoint latest() {
         return latest.orElseThrow(() -> new LedgerException.Unavailable(
-                "No checkpoint was signed here yet: this node is waiting for the log's key. Nothing is lost; retry later",
-                null));
+                "No checkpoint was signed here yet: this node is waiting for the log's key. Nothing is lost; retry later"));
     }
 
     private synchronized boolean covers(long size) {
@@ -127,7 +126,7 @@ public final class CheckpointSigner implements AutoCloseable {
         while (!covers(size)) {
             long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
             if (left <= 0 || closed) {
-                throw new LedgerException.Unavailable("No checkpoint covers " + size + " leaves yet", null);
+                throw new LedgerException.Unavailable("No checkpoint covers " + size + " leaves yet");
             }
             awaited = true;
             notifyAll();

@@ -13,6 +13,7 @@ import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.raft.consensus.ProposalBatcher.Request;
 
 /**
@@ -69,10 +70,7 @@ public final class LedgerAppender {
     }
 
     private List<AppendResult> appendBatch(LedgerReplica member, List<LedgerEntry> entries, long decisionTerm) {
-        for (LedgerEntry entry : entries) {
-            requireSize("public", entry.publicPart().length, Ledger.MAX_PUBLIC_BYTES);
-            requireSize("private", entry.privatePart().length, Ledger.MAX_PRIVATE_BYTES);
-        }
+        entries.forEach(LogStore::requireSizes);
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
             long term = leadership(member).awaitWritable();
@@ -146,11 +144,5 @@ public final class LedgerAppender {
                 : new LedgerException.UnknownOutcome(proposal.entry().id(), cause);
         pending.fail(error);
         delivery.unregister(proposal.entry().id(), pending);
-    }
-
-    private static void requireSize(String part, long size, long max) {
-        if (size > max) {
-            throw new LedgerException.TooLarge(part, size, max);
-        }
     }
 }

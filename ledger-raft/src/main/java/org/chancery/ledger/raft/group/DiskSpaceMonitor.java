@@ -67,7 +67,7 @@ final class DiskSpaceMonitor implements AutoCloseable {
             suspended = true;
             LOG.error("{} is suspended until its disk has space: {}. Nothing is lost", slot.id(), disk.describe());
             slot.markFailed(new LedgerException.Unavailable(
-                    slot.id() + " is suspended until its disk has space: " + disk.describe(), null));
+                    slot.id() + " is suspended until its disk has space: " + disk.describe()));
             group.stop(slot.id());
         }
     }

@@ -175,7 +175,7 @@ public final class LocalVoterGroup implements AutoCloseable {
     public static String rotateGroupKey(LedgerNodeConfig config, Set<String> lost) {
         if (!isInitialized(config)) {
             throw new LedgerException.Unavailable(
-                    "There is no log in " + config.data() + " whose key could be renewed. Nothing was changed", null);
+                    "There is no log in " + config.data() + " whose key could be renewed. Nothing was changed");
         }
         ClusterFile.requireStandalone(
                 config.data(),

@@ -49,8 +49,7 @@ final class SideLedger extends VoterLedger {
         if (disk().isLow()) {
             throw new LedgerException.Unavailable(
                     "The ledger " + name + " accepts no entries until the disk has space: " + disk().describe()
-                            + ". Nothing was changed; retry later",
-                    null);
+                            + ". Nothing was changed; retry later");
         }
     }
 

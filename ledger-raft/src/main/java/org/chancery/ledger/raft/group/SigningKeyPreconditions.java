@@ -32,8 +32,7 @@ public final class SigningKeyPreconditions {
             throw new LedgerException.Unavailable(
                     "A log key change is incomplete, and new signatures would look forged. Nothing"
                             + " is lost: repeat the same ./chancery keys … command, then start again"
-                            + " (docs/how-to/manage-keys.md).",
-                    null);
+                            + " (docs/how-to/manage-keys.md).");
         }
     }
 
@@ -69,8 +68,7 @@ public final class SigningKeyPreconditions {
                         + " (chancery.signatures.…). Verifiers that require it must learn of the change from an entry. Nothing"
                         + " was changed: revert the setting, or have an officer authorise it: ./chancery keys " + change
                         + " --algorithm " + signatureAlgorithm.label()
-                        + " --officer NAME=FILE (docs/how-to/manage-keys.md).",
-                null);
+                        + " --officer NAME=FILE (docs/how-to/manage-keys.md).");
     }
 
     /** Returns whether the settings enable an algorithm, with a key file or a token. */

@@ -158,8 +158,7 @@ record VoterLauncher(
         if (!LoopbackPorts.isFree(address.getHostString(), address.getPort())) {
             throw new LedgerException.Unavailable(
                     "Port " + address.getPort() + " on " + address.getHostString()
-                            + " is taken, or this machine has no such address",
-                    null);
+                            + " is taken, or this machine has no such address");
         }
     }
 }

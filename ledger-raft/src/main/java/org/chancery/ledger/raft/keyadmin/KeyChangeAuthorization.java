@@ -131,7 +131,7 @@ final class KeyChangeAuthorization {
         throw rejection("no officers are configured: put their verifier keys into " + file + ", one per line");
     }
 
-    private static LedgerException.Unavailable rejection(String reason) {
-        return new LedgerException.Unavailable("The key was not changed: " + reason + ".", null);
+    static LedgerException.Unavailable rejection(String reason) {
+        return new LedgerException.Unavailable("The key was not changed: " + reason + ".");
     }
 }

@@ -110,6 +110,6 @@ final class KeyHistoryRebuilder {
     }
 
     private static LedgerException.Unavailable rejection(String reason) {
-        return new LedgerException.Unavailable("log.keys was not rebuilt: " + reason + ".", null);
+        return new LedgerException.Unavailable("log.keys was not rebuilt: " + reason + ".");
     }
 }

@@ -81,7 +81,6 @@ record KeyRetirement(KeyEvent.Added added, Optional<Instant> compromisedSince) {
         return new LedgerException.Unavailable(
                 "The key was not changed: the theft since " + since + " is already in the log, and the current key was"
                         + " created after it. Nothing is lost: start the node. If the current key may also be compromised,"
-                        + " give the time of that compromise.",
-                null);
+                        + " give the time of that compromise.");
     }
 }

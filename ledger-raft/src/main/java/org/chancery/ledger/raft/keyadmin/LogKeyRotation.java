@@ -221,7 +221,7 @@ final class LogKeyRotation {
     void requireLog() {
         if (!LocalVoterGroup.isInitialized(config)) {
             throw new LedgerException.Unavailable(
-                    "The key was not changed: there is no log in " + config.data() + " yet.", null);
+                    "The key was not changed: there is no log in " + config.data() + " yet.");
         }
     }
 
@@ -231,8 +231,7 @@ final class LogKeyRotation {
             throw new LedgerException.Unavailable(
                     "The key was not changed: " + since
                             + " is in the future. Give the earliest time, in UTC, at which"
-                            + " the key may have been compromised.",
-                    null);
+                            + " the key may have been compromised.");
         }
     }
 
@@ -260,7 +259,7 @@ final class LogKeyRotation {
         if (!compromised.name().equals(config.origin())
                 || current.filter(compromised::equals).isPresent()) {
             throw new LedgerException.Unavailable(
-                    "Nothing was recorded: this is the log's current key, or not a key of this log.", null);
+                    "Nothing was recorded: this is the log's current key, or not a key of this log.");
         }
     }
 
@@ -356,8 +355,7 @@ final class LogKeyRotation {
                 throw new LedgerException.Unavailable(
                         "The key was not changed: the witnesses required by witnesses.policy have not signed the entry"
                                 + " that announces the new key, and cannot do so later under the old one. The old key is in"
-                                + " use. Make sure they are reachable, then repeat the command.",
-                        null);
+                                + " use. Make sure they are reachable, then repeat the command.");
             }
             if (System.nanoTime() > deadline) {
                 return receipt;

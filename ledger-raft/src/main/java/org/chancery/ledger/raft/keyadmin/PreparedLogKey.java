@@ -1,5 +1,7 @@
 package org.chancery.ledger.raft.keyadmin;
 
+import static org.chancery.ledger.raft.keyadmin.KeyChangeAuthorization.rejection;
+
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -155,9 +157,5 @@ record PreparedLogKey(
         Set<SigningConfig.Algorithm> all = EnumSet.of(SigningConfig.Algorithm.P256);
         all.addAll(additional);
         return all;
-    }
-
-    private static LedgerException.Unavailable rejection(String reason) {
-        return new LedgerException.Unavailable("The key was not changed: " + reason + ".", null);
     }
 }

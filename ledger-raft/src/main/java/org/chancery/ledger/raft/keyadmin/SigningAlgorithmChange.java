@@ -107,6 +107,6 @@ final class SigningAlgorithmChange {
     }
 
     private static LedgerException.Unavailable rejection(String reason) {
-        return new LedgerException.Unavailable("Nothing was changed: " + reason + ".", null);
+        return new LedgerException.Unavailable("Nothing was changed: " + reason + ".");
     }
 }

@@ -91,7 +91,6 @@ public final class AdditionalSigningKeys {
                 "The log has signed with " + algorithm.label().toUpperCase(Locale.ROOT) + ", but " + problem
                         + ". A new key that no entry announces would look forged. Nothing was changed: "
                         + remedy + ", then start again. If no copy is left: ./chancery keys lost --algorithm "
-                        + algorithm.label() + " (docs/how-to/manage-keys.md).",
-                null);
+                        + algorithm.label() + " (docs/how-to/manage-keys.md).");
     }
 }

@@ -232,8 +232,7 @@ public final class ClusterLogKeyManager {
             throw new LedgerException.Unavailable(
                     "The key was not changed: of " + all
                             + " nodes, a majority must have the next key before the old one is retired, but "
-                            + String.join("; ", failures) + ". Fix that, then repeat the command.",
-                    null);
+                            + String.join("; ", failures) + ". Fix that, then repeat the command.");
         }
         failures.forEach(one -> LOG.warn("One node will get the log's next key later: {}", one));
     }
@@ -288,7 +287,7 @@ public final class ClusterLogKeyManager {
     private byte[] encryptFor(String member, String file, byte[] record) {
         ClusterFile.NodeEntry target = nodes.current()
                 .findNode(member)
-                .orElseThrow(() -> new LedgerException.Unavailable("There is no node " + member, null));
+                .orElseThrow(() -> new LedgerException.Unavailable("There is no node " + member));
         Path key = slot.directory().logKey(file);
         Map<String, byte[]> files = Map.of(
                 KEY, DataFiles.read(key).orElseThrow(),
@@ -314,7 +313,7 @@ public final class ClusterLogKeyManager {
     private byte[] handleKeyRequest(byte[] request) {
         String[] fields = new String(request, StandardCharsets.UTF_8).split("\n");
         if (keys.logKey().isEmpty()) {
-            throw new LedgerException.Unavailable(slot.id() + " has no log signing key either", null);
+            throw new LedgerException.Unavailable(slot.id() + " has no log signing key either");
         }
         LogKeyFiles keySlot =
                 new LogKeyFiles(data, SignatureAlgorithm.of(fields[1]).orElseThrow());
@@ -338,8 +337,7 @@ public final class ClusterLogKeyManager {
         return keys.logKey()
                 .orElseThrow(() -> new LedgerException.Unavailable(
                         "This node has no log signing key, and no peer has provided one yet. It signs"
-                                + " nothing until then; the ledger keeps running",
-                        null));
+                                + " nothing until then; the ledger keeps running"));
     }
 
     private boolean tryFetch(LogKeyFiles keySlot, VerifierKey expected, String other) {

@@ -51,7 +51,7 @@ public final class GroupKeyManager {
     private volatile Optional<LogSigningKeys> logKey = Optional.empty();
     private volatile boolean signingDisabled;
     private volatile Supplier<LogSigningKeys> remoteKeySource = () -> {
-        throw new LedgerException.Unavailable("This node has no key to sign for the log with", null);
+        throw new LedgerException.Unavailable("This node has no key to sign for the log with");
     };
     private Optional<Pkcs11SigningKey> token = Optional.empty();
     private volatile GroupKeyRing groupKeys;
@@ -162,8 +162,7 @@ public final class GroupKeyManager {
                 "The key by which the other nodes know " + slot.id() + " ("
                         + slot.directory().memberKey() + ") " + problem
                         + ": they would reject it. Nothing was started; restore the file and its password from a"
-                        + " backup of this node",
-                null);
+                        + " backup of this node");
     }
 
     /**
@@ -180,8 +179,7 @@ public final class GroupKeyManager {
             throw new LedgerException.Unavailable(
                     "Of the voters " + new TreeSet<>(known)
                             + " at least one has to keep its key, or existing data could not"
-                            + " be decrypted; reported as lost were " + new TreeSet<>(lost) + ". Nothing was changed",
-                    null);
+                            + " be decrypted; reported as lost were " + new TreeSet<>(lost) + ". Nothing was changed");
         }
         GroupKeyRing.distribute(
                 members().stream().filter(member -> !lost.contains(member.id())).toList(), true);
@@ -273,8 +271,7 @@ public final class GroupKeyManager {
                     "The log has entries, but its signing key is in no voter's directory (keys/" + file + " in " + data
                             + "/voter-*). A new key would make it a different log, unrelated to existing receipts. Nothing was"
                             + " changed: put keys/" + file + " and its password back from a backup of any voter, then"
-                            + " start again. If no copy is left: ./chancery keys lost (docs/how-to/manage-keys.md).",
-                    null);
+                            + " start again. If no copy is left: ./chancery keys lost (docs/how-to/manage-keys.md).");
         }
         LogSigningKeys key =
                 LogSigningKeys.open(found.orElse(slots.getFirst()).directory().logKey(file), origin);

@@ -68,8 +68,7 @@ public final class GroupKeyRing {
                             + " keys/member.p12 match in none of "
                             + members.stream().map(Member::id).toList()
                             + ". Nothing was changed: restore the keys directory of any voter from a backup, then start"
-                            + " again.",
-                    null);
+                            + " again.");
         }
         if (all.isEmpty()) {
             addGeneration(all);
@@ -208,8 +207,7 @@ public final class GroupKeyRing {
             throw new LedgerException.Unavailable(
                     "The group's keys in " + file + " begin with " + header + ", this program supports " + HEADER
                             + ". Nothing was changed: use the version of the program that wrote them, or, if none did,"
-                            + " move the file away and start again: it is rebuilt from the other voters' files.",
-                    null);
+                            + " move the file away and start again: it is rebuilt from the other voters' files.");
         }
         return header.equals(HEADER);
     }

@@ -130,8 +130,7 @@ public final class KeyEntryIndex {
         return readOfficers(officersFile)
                 .orElseThrow(() -> new LedgerException.Unavailable(
                         "Cannot determine whether officers authorised a log key entry: " + officersFile
-                                + " is missing or unreadable. Nothing is lost: copy it from another node",
-                        null))
+                                + " is missing or unreadable. Nothing is lost: copy it from another node"))
                 .authorizedEvents(record, origin, index);
     }
 

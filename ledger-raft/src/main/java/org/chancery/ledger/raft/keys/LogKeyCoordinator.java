@@ -132,8 +132,7 @@ public final class LogKeyCoordinator implements AutoCloseable {
         if (!ledger.status().quorum()) { // startup has already waited for a quorum
             throw new LedgerException.Unavailable(
                     "The key was not changed: the log has no leader. A majority must run, including this node. Make sure they"
-                            + " do, then repeat the command.",
-                    null);
+                            + " do, then repeat the command.");
         }
         long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
         while (!isCaughtUp()) {
@@ -208,7 +207,7 @@ public final class LogKeyCoordinator implements AutoCloseable {
     private static void sleepOrThrow(long deadline, String timeoutMessage) {
         LockSupport.parkNanos(RETRY_DELAY.toNanos());
         if (Thread.currentThread().isInterrupted() || System.nanoTime() > deadline) {
-            throw new LedgerException.Unavailable(timeoutMessage + ". Repeat the same command.", null);
+            throw new LedgerException.Unavailable(timeoutMessage + ". Repeat the same command.");
         }
     }
 
@@ -220,7 +219,7 @@ public final class LogKeyCoordinator implements AutoCloseable {
                 .authorizedEvents(ledger.head().size(), proposal.entry().publicPart())
                 .isEmpty()) {
             throw new LedgerException.Unavailable(
-                    "No officer in this node's officers.vkey authorised this entry", null);
+                    "No officer in this node's officers.vkey authorised this entry");
         }
         AppendResult committed = ledger.append(proposal.entry(), proposal.decisionTerm());
         slot.dispatcher().forwardToListener(ledger.leaf(committed.index()));

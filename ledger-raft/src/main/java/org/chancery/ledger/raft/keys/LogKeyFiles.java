@@ -183,8 +183,7 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
         return findCurrentKey()
                 .orElseThrow(() -> new LedgerException.Unavailable(
                         "The key was not changed: " + data.resolve("log.vkey") + " must contain the current key ("
-                                + algorithm.label() + "). Put the file back, or write the log's verifier key into it.",
-                        null));
+                                + algorithm.label() + "). Put the file back, or write the log's verifier key into it."));
     }
 
     /** Records the active key of an additional algorithm. */
@@ -331,7 +330,7 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
 
     private static VerifierKey parseKey(String text) {
         return VerifierKey.tryParse(text)
-                .orElseThrow(() -> new LedgerException.Unavailable("Not a verifier key: " + text, null));
+                .orElseThrow(() -> new LedgerException.Unavailable("Not a verifier key: " + text));
     }
 
     private static byte[] bytes(String text) {

@@ -109,7 +109,7 @@ public record ClusterFile(
     public static void requireStandalone(Path data, String reason) {
         if (read(data).isPresent()) {
             throw new LedgerException.Unavailable(
-                    data + " belongs to a node of a cluster. " + reason + ". Nothing was changed", null);
+                    data + " belongs to a node of a cluster. " + reason + ". Nothing was changed");
         }
     }
 
@@ -171,8 +171,7 @@ public record ClusterFile(
                 file + " cannot be used, line " + line + ": " + reason
                         + ". Nothing was started; fix that line. If you copy the file from another node instead, run"
                         + " './chancery join --renew' here before the next start: a group key added in the meantime"
-                        + " would be missing otherwise",
-                null);
+                        + " would be missing otherwise");
     }
 
     /** Writes the file atomically. It is world-readable, as it holds no secrets. */

@@ -34,8 +34,7 @@ public final class LoopbackPorts {
     public static int port(VoterDirectory directory, int configured, Set<Integer> others) {
         if (configured != 0 && !isFree(configured)) {
             throw new LedgerException.Unavailable(
-                    "Port " + configured + " on " + HOST + " is taken; configure another one, or 0 for a free one",
-                    null);
+                    "Port " + configured + " on " + HOST + " is taken; configure another one, or 0 for a free one");
         }
         int port = configured != 0 ? configured : storedOrFree(directory, others);
         others.add(port);
@@ -55,8 +54,7 @@ public final class LoopbackPorts {
                         .findFirst()
                         .orElseThrow(() -> new LedgerException.Unavailable(
                                 "No port on " + HOST + " is free between " + FIRST_PORT + " and " + LAST_PORT
-                                        + "; configure the voters' ports",
-                                null)));
+                                        + "; configure the voters' ports")));
     }
 
     /** Returns whether the port can be bound now. */

@@ -71,8 +71,7 @@ public final class GroupTopology {
                                 + " alone, and no file 'cluster'. Nothing was started or changed. If this is a node of a"
                                 + " cluster, copy that file from any other node's directory, run ./chancery join --renew and"
                                 + " have its line approved (docs/how-to/change-cluster-membership.md). If it was a standalone"
-                                + " node, most of its voters are lost: put their directories back, or restore a backup",
-                        null);
+                                + " node, most of its voters are lost: put their directories back, or restore a backup");
             }
         } catch (IOException e) {
             throw new LedgerException.Unavailable(data + " cannot be read: " + e, e);
@@ -84,8 +83,7 @@ public final class GroupTopology {
             throw new LedgerException.Unavailable(
                     config.data() + " belongs to the cluster of the log " + file.origin() + ", not of "
                             + config.origin()
-                            + ". Nothing was started; set chancery.origin, or use the right directory",
-                    null);
+                            + ". Nothing was started; set chancery.origin, or use the right directory");
         }
         List<VoterSlot> localVoters = file.nodes().stream()
                 .filter(node -> Files.isDirectory(config.data().resolve(node.id())))
@@ -96,8 +94,7 @@ public final class GroupTopology {
             throw new LedgerException.Unavailable(
                     "None of the cluster's voters has its directory in " + config.data() + ", which holds "
                             + ClusterFile.pathIn(config.data()).getFileName()
-                            + ". Nothing was started; use the directory that was created for this node",
-                    null);
+                            + ". Nothing was started; use the directory that was created for this node");
         }
         return localVoters;
     }
@@ -109,8 +106,7 @@ public final class GroupTopology {
                         data + " belongs to " + removed.id()
                                 + ", which was removed from its cluster and can no longer"
                                 + " connect. Nothing was started; destroy the directory, which holds keys. To bring the machine"
-                                + " back, join it again with an empty directory",
-                        null);
+                                + " back, join it again with an empty directory");
             }
         }
     }

@@ -114,7 +114,7 @@ public final class PeerRpc implements ClusterMessaging {
         RaftVoter voter = slot.requireRunning().voter();
         if (voter.membership().peers().stream()
                 .noneMatch(peer -> peer.getId().toString().equals(member))) {
-            throw new LedgerException.Unavailable("There is no node " + member + " any more", null);
+            throw new LedgerException.Unavailable("There is no node " + member + " any more");
         }
         try {
             return voter.connections()

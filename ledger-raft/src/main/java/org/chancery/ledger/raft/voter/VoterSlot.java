@@ -70,7 +70,7 @@ public final class VoterSlot {
     /** @throws LedgerException with the reason, if the voter is not running */
     public RunningVoter requireRunning() {
         return running.orElseThrow(
-                () -> failure.orElseGet(() -> new LedgerException.Unavailable("Voter " + id + " is stopped", null)));
+                () -> failure.orElseGet(() -> new LedgerException.Unavailable("Voter " + id + " is stopped")));
     }
 
     /** @throws LedgerException if the voter currently has no replica of this side ledger */
@@ -79,7 +79,7 @@ public final class VoterSlot {
                 .sideLedgers()
                 .replica(side)
                 .orElseThrow(() -> new LedgerException.Unavailable(
-                        id + " does not have the ledger " + side + " yet; try again in a moment", null));
+                        id + " does not have the ledger " + side + " yet; try again in a moment"));
     }
 
     /**
