@@ -1,9 +1,5 @@
 package org.chancery.ledger.proof;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -64,19 +60,11 @@ public record CaseProofPage(List<Receipt> receipts, Optional<Receipt> deployment
 
     /** Returns the verification script, for other pages that verify receipts. */
     public static String script() {
-        return resource("verify.js");
+        return ProofPageData.resource("verify.js");
     }
 
     /** Returns the SHA-256 of each version's page template (the page without its proofs), in hex, one per line. */
     public static String templateHashes() {
-        return resource("pages.txt");
-    }
-
-    private static String resource(String name) {
-        try (InputStream in = CaseProofPage.class.getResourceAsStream("/org/chancery/ledger/page/" + name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ProofPageData.resource("pages.txt");
     }
 }

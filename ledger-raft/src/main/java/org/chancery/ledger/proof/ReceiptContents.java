@@ -19,14 +19,9 @@ public final class ReceiptContents {
      * @param values all values, ordered by transition and then by name; withheld values have no salt
      */
     public static Receipt withValues(Receipt receipt, List<CommittedValue> values) {
-        try {
-            ReceiptText bare = ReceiptText.parse(receipt.text().getBytes(StandardCharsets.UTF_8));
-            return new Receipt(
-                    receipt.index(),
-                    new ReceiptText(bare.record(), values, bare.index(), bare.proof(), bare.checkpoint()).render());
-        } catch (MalformedTextException e) {
-            throw new IllegalStateException("cannot parse a receipt issued by this log", e);
-        }
+        ReceiptText bare = ReceiptText.ofIssued(receipt.text());
+        ReceiptText full = new ReceiptText(bare.record(), values, bare.index(), bare.proof(), bare.checkpoint());
+        return new Receipt(receipt.index(), full.render());
     }
 
     /**

@@ -1,5 +1,9 @@
 package org.chancery.ledger.verify;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Base64;
@@ -43,5 +47,23 @@ public final class CanonicalParser {
         } catch (DateTimeException e) {
             return Optional.empty();
         }
+    }
+
+    /** Strict UTF-8. */
+    public static Optional<String> utf8(byte[] bytes) {
+        try {
+            CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+            return Optional.of(decoder.decode(ByteBuffer.wrap(bytes)).toString());
+        } catch (CharacterCodingException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** @throws MalformedTextException if the file is longer than the limit or not UTF-8 */
+    public static String text(byte[] file, int maxBytes) throws MalformedTextException {
+        if (file.length > maxBytes) {
+            throw new MalformedTextException(1, FormatError.TOO_LONG);
+        }
+        return utf8(file).orElseThrow(() -> new MalformedTextException(1, FormatError.NOT_UTF8));
     }
 }

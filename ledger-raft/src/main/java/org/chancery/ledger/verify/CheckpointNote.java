@@ -36,6 +36,15 @@ public record CheckpointNote(String origin, TreeHead head, Instant signedAt, Sig
         return new CheckpointNote(checkpoint.origin(), checkpoint.head(), signedAt, note);
     }
 
+    /** Parses a checkpoint that this log has issued. */
+    public static CheckpointNote of(Checkpoint checkpoint) {
+        try {
+            return parse(checkpoint.note());
+        } catch (MalformedTextException e) {
+            throw new IllegalArgumentException("the checkpoint is malformed", e);
+        }
+    }
+
     /** Returns whether the key signed it. C2SP requires the key's name to be the origin. */
     public boolean isSignedBy(VerifierKey key) {
         return origin.equals(key.name()) && note.signatures().stream().anyMatch(line -> key.verify(note, line));

@@ -17,4 +17,13 @@ public final class ConformanceStatementFactory {
         String text = FindingListCodec.format(findings);
         return new ConformanceStatement(witness, key, head, at, findings, note, text, FindingListCodec.digest(text));
     }
+
+    /** Creates the statement that was verified, together with its findings. */
+    public static ConformanceStatement create(ConformanceStatementVerifier.Outcome.Genuine verified) {
+        ConformanceNote note = verified.note();
+        VerifierKey key = verified.signer();
+        List<ConformanceFinding> findings = verified.findings().orElseThrow();
+        String text = note.note().render();
+        return create(key.name(), key.text(), note.head(), note.at(), findings, text);
+    }
 }

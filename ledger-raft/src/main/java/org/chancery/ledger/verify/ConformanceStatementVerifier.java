@@ -1,8 +1,5 @@
 package org.chancery.ledger.verify;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.ConformanceFinding;
@@ -67,7 +64,7 @@ public final class ConformanceStatementVerifier {
     }
 
     private static ConformanceNote parse(byte[] statement) throws MalformedTextException {
-        String text = decode(statement, MAX_BYTES);
+        String text = CanonicalParser.text(statement, MAX_BYTES);
         ConformanceNote note = ConformanceNote.parse(text);
         if (!note.note().render().equals(text)) {
             throw new MalformedTextException(1, FormatError.NOT_A_STATEMENT); // not in canonical form
@@ -80,7 +77,7 @@ public final class ConformanceStatementVerifier {
             return new Outcome.Genuine(signer, note, Optional.empty());
         }
         try {
-            String text = decode(findings.get(), MAX_FINDINGS_BYTES);
+            String text = CanonicalParser.text(findings.get(), MAX_FINDINGS_BYTES);
             if (!FindingListCodec.digest(text).equals(note.findings())) {
                 return new Outcome.OtherList(note);
             }
@@ -90,20 +87,6 @@ public final class ConformanceStatementVerifier {
                     : new Outcome.OtherList(note); // the signed counts do not match the list
         } catch (MalformedTextException e) {
             return new Outcome.Malformed(true, e.line(), e.error());
-        }
-    }
-
-    private static String decode(byte[] bytes, int maxBytes) throws MalformedTextException {
-        if (bytes.length > maxBytes) {
-            throw new MalformedTextException(1, FormatError.TOO_LONG);
-        }
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            throw new MalformedTextException(1, FormatError.NOT_UTF8);
         }
     }
 }

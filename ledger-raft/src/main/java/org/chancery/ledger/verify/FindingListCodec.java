@@ -4,6 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.Hash;
 
@@ -28,35 +30,24 @@ public final class FindingListCodec {
 
     /** Formats the list as UTF-8 text with each line ended by U+000A. Conformant findings are omitted. */
     public static String format(List<ConformanceFinding> findings) {
-        StringBuilder text = new StringBuilder();
-        for (ConformanceFinding finding : findings) {
-            switch (finding) {
-                case ConformanceFinding.Deviation one ->
-                    text.append(String.join(
-                                    " ",
-                                    DEVIATION,
-                                    Long.toString(one.leaf()),
-                                    toToken(one.caseId()),
-                                    toToken(one.element()),
-                                    toSingleLine(one.reason())))
-                            .append('\n');
-                case ConformanceFinding.Unchecked one ->
-                    text.append(String.join(" ", UNCHECKED, Long.toString(one.leaf()), toSingleLine(one.reason())))
-                            .append('\n');
-                case ConformanceFinding.Recorded one ->
-                    text.append(String.join(
-                                    " ",
-                                    RECORDED,
-                                    Long.toString(one.leaf()),
-                                    toToken(one.caseId()),
-                                    toToken(one.element()),
-                                    Long.toString(one.of()),
-                                    toSingleLine(one.reason())))
-                            .append('\n');
-                case ConformanceFinding.Conformant() -> {}
-            }
-        }
-        return text.toString();
+        return findings.stream().map(FindingListCodec::formatLine).collect(Collectors.joining());
+    }
+
+    private static String formatLine(ConformanceFinding finding) {
+        return switch (finding) {
+            case ConformanceFinding.Deviation one ->
+                line(one.reason(), DEVIATION, one.leaf(), one.caseId(), one.element());
+            case ConformanceFinding.Unchecked one -> line(one.reason(), UNCHECKED, one.leaf());
+            case ConformanceFinding.Recorded one ->
+                line(one.reason(), RECORDED, one.leaf(), one.caseId(), one.element(), one.of());
+            case ConformanceFinding.Conformant() -> "";
+        };
+    }
+
+    private static String line(String reason, Object... fields) {
+        return Stream.of(fields)
+                .map(field -> toToken(field.toString()))
+                .collect(Collectors.joining(" ", "", " " + toSingleLine(reason) + "\n"));
     }
 
     /** Reads a list. */

@@ -3,8 +3,6 @@ package org.chancery.ledger.verify;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -65,7 +63,7 @@ public record ProofPageData(
     }
 
     static Parsed parse(byte[] file) throws MalformedTextException {
-        String text = utf8(file).orElseThrow(ProofPageData::notAPage);
+        String text = CanonicalParser.utf8(file).orElseThrow(ProofPageData::notAPage);
         int open = text.indexOf(OPEN);
         int from = open + OPEN.length();
         int to = open < 0 ? -1 : text.indexOf(CLOSE, from);
@@ -74,25 +72,14 @@ public record ProofPageData(
         }
         byte[] template = (text.substring(0, from) + text.substring(to)).getBytes(StandardCharsets.UTF_8);
         ProofPageData data = CanonicalParser.base64(text.substring(from, to))
-                .flatMap(ProofPageData::utf8)
+                .flatMap(CanonicalParser::utf8)
                 .flatMap(ProofPageData::read)
                 .orElseThrow(ProofPageData::notAPage);
-        return new Parsed(data, HexFormat.of().formatHex(MerkleHasher.sha256().digest(template)));
+        return new Parsed(data, HexFormat.of().formatHex(MerkleHasher.sha256(template)));
     }
 
     private static MalformedTextException notAPage() {
         return new MalformedTextException(1, FormatError.NOT_A_PAGE);
-    }
-
-    private static Optional<String> utf8(byte[] bytes) {
-        try {
-            return Optional.of(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString());
-        } catch (CharacterCodingException e) {
-            return Optional.empty();
-        }
     }
 
     private static Optional<ProofPageData> read(String json) {
@@ -166,7 +153,7 @@ public record ProofPageData(
     }
 
     /** Loads a page resource built from {@code src/main/page}. */
-    static String resource(String name) {
+    public static String resource(String name) {
         try (InputStream in = ProofPageData.class.getResourceAsStream("/org/chancery/ledger/page/" + name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -31,13 +31,7 @@ public record ReadingReceiptText(SaltedReading line, long index, List<Hash> proo
 
     /** Parses a receipt in canonical form, without verifying it. */
     static ReadingReceiptText parse(byte[] file) throws MalformedTextException {
-        if (file.length > ReceiptText.MAX_BYTES) {
-            throw new MalformedTextException(1, FormatError.TOO_LONG);
-        }
-        ReceiptText.LineReader lines = new ReceiptText.LineReader(ReceiptText.decode(file));
-        if (!lines.next().equals(FIRST_LINE)) {
-            throw lines.malformed(FormatError.NOT_A_RECEIPT);
-        }
+        ReceiptText.LineReader lines = new ReceiptText.LineReader(file, FIRST_LINE);
         SaltedReading line =
                 SaltedReading.parse(lines.next()).orElseThrow(() -> lines.malformed(FormatError.BAD_VALUE));
         long index = ReceiptText.parseIndex(lines);
@@ -52,11 +46,7 @@ public record ReadingReceiptText(SaltedReading line, long index, List<Hash> proo
 
     /** The receipt as a file's text. */
     public String render() {
-        StringBuilder text = new StringBuilder();
-        text.append(FIRST_LINE).append('\n').append(line.render()).append('\n');
-        text.append(ReceiptText.INDEX).append(index).append('\n');
-        proof.forEach(hash -> text.append(hash.base64()).append('\n'));
-        return text.append('\n').append(entry.render()).toString();
+        return String.join("\n", FIRST_LINE, line.render(), ReceiptText.renderProof(index, proof)) + entry.render();
     }
 
     /** Verifies the reading against its already verified entry. */

@@ -1,7 +1,5 @@
 package org.chancery.ledger.verify;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,13 +35,7 @@ public record ReceiptText(
 
     /** Parses a receipt, without verifying it. */
     public static ReceiptText parse(byte[] file) throws MalformedTextException {
-        if (file.length > MAX_BYTES) {
-            throw new MalformedTextException(1, FormatError.TOO_LONG);
-        }
-        LineReader lines = new LineReader(decode(file));
-        if (!lines.next().equals(FIRST_LINE)) {
-            throw lines.malformed(FormatError.NOT_A_RECEIPT);
-        }
+        LineReader lines = new LineReader(file, FIRST_LINE);
         String record = lines.next();
         if (record.isEmpty()) {
             throw lines.malformed(FormatError.NOT_A_RECEIPT);
@@ -80,19 +72,23 @@ public record ReceiptText(
         text.append(FIRST_LINE).append('\n').append(record).append('\n');
         values.forEach(value -> text.append(CommittedValueCodec.render(value)).append('\n'));
         text.append('\n');
-        text.append(PROOF_LINE).append('\n').append(INDEX).append(index).append('\n');
-        proof.forEach(hash -> text.append(hash.base64()).append('\n'));
-        return text.append('\n').append(checkpoint.note().render()).toString();
+        return text + PROOF_LINE + "\n" + renderProof(index, proof)
+                + checkpoint.note().render();
     }
 
-    static String decode(byte[] file) throws MalformedTextException {
+    /** Renders the index line, the proof and the empty line that ends it. */
+    static String renderProof(long index, List<Hash> proof) {
+        StringBuilder text = new StringBuilder(INDEX + index + "\n");
+        proof.forEach(hash -> text.append(hash.base64()).append('\n'));
+        return text + "\n";
+    }
+
+    /** Parses a receipt that this log has issued. */
+    public static ReceiptText ofIssued(String receipt) {
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(file))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            throw new MalformedTextException(1, FormatError.NOT_UTF8);
+            return parse(receipt.getBytes(StandardCharsets.UTF_8));
+        } catch (MalformedTextException e) {
+            throw new IllegalStateException("cannot parse a receipt issued by this log", e);
         }
     }
 
@@ -131,8 +127,12 @@ public record ReceiptText(
         private int position;
         int number;
 
-        LineReader(String text) {
-            this.text = text;
+        /** Starts after the first line, which must be the header. */
+        LineReader(byte[] file, String header) throws MalformedTextException {
+            this.text = CanonicalParser.text(file, MAX_BYTES);
+            if (!next().equals(header)) {
+                throw malformed(FormatError.NOT_A_RECEIPT);
+            }
         }
 
         String next() throws MalformedTextException {

@@ -33,13 +33,7 @@ public record SideReceiptText(String record, String log, long index, List<Hash> 
 
     /** Parses a receipt in canonical form, without verifying it. */
     public static SideReceiptText parse(byte[] file) throws MalformedTextException {
-        if (file.length > ReceiptText.MAX_BYTES) {
-            throw new MalformedTextException(1, FormatError.TOO_LONG);
-        }
-        ReceiptText.LineReader lines = new ReceiptText.LineReader(ReceiptText.decode(file));
-        if (!lines.next().equals(FIRST_LINE)) {
-            throw lines.malformed(FormatError.NOT_A_RECEIPT);
-        }
+        ReceiptText.LineReader lines = new ReceiptText.LineReader(file, FIRST_LINE);
         String record = lines.next();
         if (record.isEmpty()) {
             throw lines.malformed(FormatError.NOT_A_RECEIPT);
@@ -65,16 +59,8 @@ public record SideReceiptText(String record, String log, long index, List<Hash> 
 
     /** The receipt as a file's text. */
     public String render() {
-        StringBuilder text = new StringBuilder();
-        text.append(FIRST_LINE).append('\n').append(record).append('\n');
-        text.append(LOG)
-                .append(log)
-                .append('\n')
-                .append(ReceiptText.INDEX)
-                .append(index)
-                .append('\n');
-        proof.forEach(hash -> text.append(hash.base64()).append('\n'));
-        return text.append('\n').append(anchorReceipt.render()).toString();
+        return String.join("\n", FIRST_LINE, record, LOG + log, ReceiptText.renderProof(index, proof))
+                + anchorReceipt.render();
     }
 
     /** Verifies the record against the already verified main ledger entry. */

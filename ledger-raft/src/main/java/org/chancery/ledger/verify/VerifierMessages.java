@@ -46,34 +46,30 @@ final class VerifierMessages {
 
     /** Returns an organisation's public name, or the code if it is unknown. */
     String organisation(String code) {
-        String key = "org." + code;
-        return bundle.containsKey(key) ? bundle.getString(key) : code;
+        return label("org.", code);
     }
 
     /** Returns the name of an officer's role, or the code if it is unknown. */
     String role(String code) {
-        String key = "role." + code;
-        return bundle.containsKey(key) ? bundle.getString(key) : code;
+        return label("role.", code);
     }
 
     /** Formats a message with sanitised values; numbers are not grouped. */
     String format(String key, Object... values) {
         Object[] plain = new Object[values.length];
         for (int i = 0; i < values.length; i++) {
-            plain[i] = sanitize(values[i].toString());
+            plain[i] = TextSanitizer.sanitize(values[i].toString());
         }
         return new MessageFormat(bundle.getString(key), Locale.ROOT).format(plain);
     }
 
-    private String status(String status) {
-        String key = "status." + status;
-        return bundle.containsKey(key) ? bundle.getString(key) : status;
-    }
-
     /** Returns the reason for an erasure or a clock pause, or the code if it is unknown. */
     String reason(String code) {
-        String key = "ground." + code;
-        return bundle.containsKey(key) ? bundle.getString(key) : code;
+        return label("ground.", code);
+    }
+
+    private String label(String prefix, String code) {
+        return bundle.containsKey(prefix + code) ? bundle.getString(prefix + code) : code;
     }
 
     String formatTime(Instant instant) {
@@ -123,7 +119,7 @@ final class VerifierMessages {
                 format("valid", formatTime(entry.anchor().asOf())) + "\n" + reading(reading) + "\n"
                         + describeAnchored(entry);
             case ReceiptVerdict.Revoked revoked ->
-                format("revoked", status(revoked.status()), formatTime(revoked.since())) + "\n"
+                format("revoked", label("status.", revoked.status()), formatTime(revoked.since())) + "\n"
                         + format("revoked.detail", formatTime(revoked.receipt().asOf()), revoked.byIndex());
             case ReceiptVerdict.Altered altered ->
                 format("altered", format("altered." + altered.part(), altered.field()));
@@ -150,8 +146,7 @@ final class VerifierMessages {
 
     /** Forces a single line, so that text from a device cannot imitate the verifier's output. */
     private String reading(ReceiptReading reading) {
-        String key = "quality." + reading.quality();
-        String quality = bundle.containsKey(key) ? bundle.getString(key) : reading.quality();
+        String quality = label("quality.", reading.quality());
         return format(
                         "valid.reading",
                         reading.device(),
@@ -185,10 +180,5 @@ final class VerifierMessages {
             when failure.officers().isEmpty() -> format("keys.unordered", failure.needed());
             case KeyAuthority.Unauthorized failure -> format("keys.toofew", failure.needed(), names);
         };
-    }
-
-    /** See {@link TextSanitizer}. */
-    static String sanitize(String text) {
-        return TextSanitizer.sanitize(text);
     }
 }

@@ -1,9 +1,9 @@
 package org.chancery.ledger.verify;
 
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.ZoneId;
 import org.chancery.ledger.CertificationStatus;
+import org.chancery.ledger.TextSanitizer;
 import org.chancery.ledger.verify.CaseCertificateVerifier.Certificate;
 import org.chancery.ledger.verify.CaseCertificateVerifier.Outcome;
 
@@ -83,12 +83,7 @@ final class VerifyCertificateCommand {
                         + messages.format(
                                 "certificate.finding." + finding.kind(),
                                 finding.leaf(),
-                                VerifierMessages.sanitize(
+                                TextSanitizer.sanitize(
                                         formatter.format(finding).replace('\n', ' ')))));
-    }
-
-    /** Returns the location of a node's certification policy. */
-    static Path defaultPolicy() {
-        return Path.of("data", "sealing.policy");
     }
 }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Hash;
+import org.chancery.ledger.TextSanitizer;
 
 /**
  * Verifies a receipt, a case's proof page or its certificates offline; also the standalone verifier's main class.
@@ -29,6 +30,9 @@ import org.chancery.ledger.Hash;
  * <p>Exit codes: 0 valid; 1 not valid; 2 could not be checked.
  */
 public final class VerifyCommand {
+
+    /** The location of a node's certification policy. */
+    static final Path DEFAULT_POLICY = Path.of("data", "sealing.policy");
 
     private static final Path DEFAULT_KEYS = Path.of("data", "log.vkey");
     /** The office's time zone, as in the console; used unless the page or the user specifies another. */
@@ -147,16 +151,14 @@ public final class VerifyCommand {
     }
 
     private VerifierTrust buildTrust(Path directory, VerifyOptions request) throws CannotVerifyException {
-        Optional<WitnessPolicy> policy = loadPolicy(directory, request);
+        Optional<WitnessPolicy> policy = load(directory, request.policy(), WitnessPolicy::parse, "error.policy");
         List<VerifierKey> trusted = loadKeys(directory, request, policy);
+        Optional<KeyOfficers> officers = load(directory, request.officers(), KeyOfficers::parse, "error.officers");
+        Optional<KeyHistory> history = load(directory, request.history(), KeyHistory::parse, "error.history");
         VerifierTrust trust = policy.map(known -> VerifierTrust.of(trusted, known))
                 .orElseGet(() -> VerifierTrust.of(trusted))
                 .withRequiredAlgorithms(request.required());
-        return (request.officers().isEmpty()
-                        ? trust
-                        : trust.withOfficers(
-                                loadOfficers(directory, request.officers().get())))
-                .withHistory(loadHistory(directory, request));
+        return officers.map(trust::withOfficers).orElse(trust).withHistory(history.orElse(KeyHistory.NONE));
     }
 
     /** Prints the content of an authentic file, even if its status was superseded. */
@@ -193,11 +195,9 @@ public final class VerifyCommand {
     }
 
     private void printSideRecord(ReceiptVerdict.Anchored side, SideReceiptText receipt, ReceiptVerifier verifier) {
-        out.println();
-        out.println(messages.format("record"));
-        out.println(VerifierMessages.sanitize(receipt.record()).indent(2).stripTrailing());
-        out.println();
-        out.println(messages.format("anchor", side.anchor().index()));
+        printHeading("record");
+        printIndented(receipt.record());
+        printHeading("anchor", side.anchor().index());
         ReceiptText anchored = receipt.anchorReceipt();
         printDetails(
                 anchored, verifier.signers(anchored), new CommittedValueFormatter(messages, DEFAULT_ZONE, Map.of()));
@@ -213,18 +213,14 @@ public final class VerifyCommand {
                 || request.files().size() > 1) {
             throw new CannotVerifyException("error.certificate", "");
         }
-        Path policyFile = request.policy().orElseGet(VerifyCertificateCommand::defaultPolicy);
-        try {
-            CertificationPolicy policy =
-                    CertificationPolicy.parse(new String(read(directory.resolve(policyFile)), StandardCharsets.UTF_8));
-            return new VerifyCertificateCommand(messages, out, request.zone().orElse(DEFAULT_ZONE))
-                    .check(file, policy, loadModel(directory, request));
-        } catch (MalformedTextException e) {
-            throw new CannotVerifyException("error.sealing", policyFile, e.line());
-        }
+        Optional<Path> policyFile = request.policy().or(() -> Optional.of(DEFAULT_POLICY));
+        CertificationPolicy policy = load(directory, policyFile, CertificationPolicy::parse, "error.sealing")
+                .orElseThrow();
+        return new VerifyCertificateCommand(messages, out, request.zone().orElse(DEFAULT_ZONE))
+                .check(file, policy, loadModel(directory, request));
     }
 
-    private static ModelElementNames loadModel(Path directory, VerifyOptions request) throws CannotVerifyException {
+    static ModelElementNames loadModel(Path directory, VerifyOptions request) throws CannotVerifyException {
         if (request.model().isEmpty()) {
             return ModelElementNames.NONE;
         }
@@ -235,8 +231,7 @@ public final class VerifyCommand {
 
     private void printClock(List<String> lines) {
         if (!lines.isEmpty()) {
-            out.println();
-            out.println(messages.format("clock"));
+            printHeading("clock");
             lines.forEach(line -> out.println("  " + line.replace('\n', ' ')));
         }
     }
@@ -245,8 +240,7 @@ public final class VerifyCommand {
     private void printKeyHistory(VerifierTrust trust) {
         List<RecordedKeyEvent> events = trust.revocations().events();
         if (!events.isEmpty()) {
-            out.println();
-            out.println(messages.format("keys"));
+            printHeading("keys");
             events.stream()
                     .flatMap(event -> messages.keyEvent(event).stream())
                     .forEach(line -> out.println("  " + line));
@@ -261,24 +255,17 @@ public final class VerifyCommand {
     }
 
     private void printEntry(ReceiptVerdict.Valid record, CommittedValueFormatter formatter) {
-        out.println();
-        out.println(messages.format("entry", record.index()));
-        out.println(VerifierMessages.sanitize(JsonPrettyPrinter.format(record.record()))
-                .indent(2)
-                .stripTrailing());
+        printHeading("entry", record.index());
+        printIndented(JsonPrettyPrinter.format(record.record()));
         record.values().forEach(value -> printValue(value, formatter));
     }
 
     private void printDetails(ReceiptText receipt, List<VerifierKey> signers, CommittedValueFormatter formatter) {
         CheckpointNote checkpoint = receipt.checkpoint();
-        out.println();
-        out.println(messages.format("record"));
-        out.println(VerifierMessages.sanitize(JsonPrettyPrinter.format(receipt.record()))
-                .indent(2)
-                .stripTrailing());
+        printHeading("record");
+        printIndented(JsonPrettyPrinter.format(receipt.record()));
         printValues(receipt, formatter);
-        out.println();
-        out.println(messages.format("proof"));
+        printHeading("proof");
         printDetail("proof.origin", checkpoint.origin());
         printDetail("proof.index", receipt.index());
         printDetail("proof.size", checkpoint.head().size());
@@ -299,8 +286,7 @@ public final class VerifyCommand {
         if (count == 0) {
             return;
         }
-        out.println();
-        out.println(messages.format("values"));
+        printHeading("values");
         if (receipt.values().isEmpty()) {
             out.println("  " + messages.format("values.none", count));
         }
@@ -318,7 +304,16 @@ public final class VerifyCommand {
     }
 
     private void printDetail(String key, Object value) {
-        out.println("  " + messages.format(key) + ": " + VerifierMessages.sanitize(value.toString()));
+        out.println("  " + messages.format(key) + ": " + TextSanitizer.sanitize(value.toString()));
+    }
+
+    private void printHeading(String key, Object... values) {
+        out.println();
+        out.println(messages.format(key, values));
+    }
+
+    private void printIndented(String text) {
+        out.println(TextSanitizer.sanitize(text).indent(2).stripTrailing());
     }
 
     private void printWitnesses(ReceiptVerdict.Valid receipt) {
@@ -329,36 +324,20 @@ public final class VerifyCommand {
         receipt.witnesses().unchecked().forEach(name -> printDetail("proof.unchecked", name));
     }
 
-    private static Optional<WitnessPolicy> loadPolicy(Path directory, VerifyOptions request)
+    private interface TextParser<T> {
+        T parse(String text) throws MalformedTextException;
+    }
+
+    /** Parses the file of an option, if it was given. The message {@code errorKey} reports a malformed line. */
+    private static <T> Optional<T> load(Path directory, Optional<Path> file, TextParser<T> parser, String errorKey)
             throws CannotVerifyException {
-        if (request.policy().isEmpty()) {
+        if (file.isEmpty()) {
             return Optional.empty();
         }
-        Path file = request.policy().get();
         try {
-            return Optional.of(WitnessPolicy.parse(new String(read(directory.resolve(file)), StandardCharsets.UTF_8)));
+            return Optional.of(parser.parse(new String(read(directory.resolve(file.get())), StandardCharsets.UTF_8)));
         } catch (MalformedTextException e) {
-            throw new CannotVerifyException("error.policy", file, e.line());
-        }
-    }
-
-    private static KeyOfficers loadOfficers(Path directory, Path file) throws CannotVerifyException {
-        try {
-            return KeyOfficers.parse(new String(read(directory.resolve(file)), StandardCharsets.UTF_8));
-        } catch (MalformedTextException e) {
-            throw new CannotVerifyException("error.officers", file, e.line());
-        }
-    }
-
-    private static KeyHistory loadHistory(Path directory, VerifyOptions request) throws CannotVerifyException {
-        if (request.history().isEmpty()) {
-            return KeyHistory.NONE;
-        }
-        Path file = request.history().get();
-        try {
-            return KeyHistory.parse(new String(read(directory.resolve(file)), StandardCharsets.UTF_8));
-        } catch (MalformedTextException e) {
-            throw new CannotVerifyException("error.history", file, e.line());
+            throw new CannotVerifyException(errorKey, file.get(), e.line());
         }
     }
 
@@ -393,18 +372,18 @@ public final class VerifyCommand {
         return keys;
     }
 
-    private static VerifierKey parseKey(String text) throws CannotVerifyException {
-        try {
-            return VerifierKey.parse(text);
-        } catch (MalformedTextException e) {
-            throw new CannotVerifyException("error.key", text);
-        }
+    static VerifierKey parseKey(String text) throws CannotVerifyException {
+        return VerifierKey.tryParse(text).orElseThrow(() -> new CannotVerifyException("error.key", text));
     }
 
-    /** Reads at most one byte past the page size limit, which is enough to detect an oversized file. */
     private static byte[] read(Path file) throws CannotVerifyException {
+        return read(file, ProofPageData.MAX_BYTES);
+    }
+
+    /** Reads at most one byte past the limit, which is enough to detect an oversized file. */
+    static byte[] read(Path file, int maxBytes) throws CannotVerifyException {
         try (var in = Files.newInputStream(file)) {
-            return in.readNBytes(ProofPageData.MAX_BYTES + 1);
+            return in.readNBytes(maxBytes + 1);
         } catch (IOException e) {
             throw new CannotVerifyException("error.read", file, e.getClass().getSimpleName());
         }

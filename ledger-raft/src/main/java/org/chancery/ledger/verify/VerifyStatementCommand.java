@@ -1,5 +1,7 @@
 package org.chancery.ledger.verify;
 
+import static org.chancery.ledger.verify.VerifyCommand.read;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.chancery.ledger.ConformanceFinding;
+import org.chancery.ledger.TextSanitizer;
 import org.chancery.ledger.verify.ConformanceStatementVerifier.Outcome;
 
 /**
@@ -22,8 +25,6 @@ import org.chancery.ledger.verify.ConformanceStatementVerifier.Outcome;
  * covered; 2 could not be checked; 3 authentic, with deviations or unchecked entries.
  */
 final class VerifyStatementCommand {
-
-    static final Path DEFAULT_KEYS = Path.of("data", "sealing.policy");
 
     private static final int CONFORMANT = 0;
     private static final int NOT_VALID = 1;
@@ -68,7 +69,7 @@ final class VerifyStatementCommand {
             list = Optional.of(
                     read(directory.resolve(request.findings().get()), ConformanceStatementVerifier.MAX_FINDINGS_BYTES));
         }
-        ModelElementNames model = loadModel(directory, request);
+        ModelElementNames model = VerifyCommand.loadModel(directory, request);
         Outcome outcome = new ConformanceStatementVerifier(trusted).verify(statement, list);
         if (outcome instanceof Outcome.Genuine genuine) {
             return printResult(genuine, request.entry(), model);
@@ -126,7 +127,7 @@ final class VerifyStatementCommand {
     /** Prints the signed line, then the element's name from the model, which the statement does not prove. */
     private void printFinding(ConformanceFinding one, ModelElementNames model) {
         out.println("  "
-                + VerifierMessages.sanitize(
+                + TextSanitizer.sanitize(
                         FindingListCodec.format(List.of(one)).strip()));
         String element = element(one);
         model.name(element).ifPresent(name -> out.println("    " + messages.format("statement.named", element, name)));
@@ -152,28 +153,14 @@ final class VerifyStatementCommand {
     }
 
     private void printDetail(String key, Object value) {
-        out.println("  " + messages.format(key) + ": " + VerifierMessages.sanitize(value.toString()));
-    }
-
-    private static ModelElementNames loadModel(Path directory, VerifyOptions request) throws CannotVerifyException {
-        if (request.model().isEmpty()) {
-            return ModelElementNames.NONE;
-        }
-        return ModelElementNames.parse(
-                        read(directory.resolve(request.model().get()), ConformanceStatementVerifier.MAX_FINDINGS_BYTES))
-                .orElseThrow(() ->
-                        new CannotVerifyException("error.model", request.model().get()));
+        out.println("  " + messages.format(key) + ": " + TextSanitizer.sanitize(value.toString()));
     }
 
     private static List<VerifierKey> loadKeys(Path directory, VerifyOptions request) throws CannotVerifyException {
         if (request.key().isPresent()) {
-            try {
-                return List.of(VerifierKey.parse(request.key().get()));
-            } catch (MalformedTextException e) {
-                throw new CannotVerifyException("error.key", request.key().get());
-            }
+            return List.of(VerifyCommand.parseKey(request.key().get()));
         }
-        Path file = directory.resolve(request.keyFile().orElse(DEFAULT_KEYS));
+        Path file = directory.resolve(request.keyFile().orElse(VerifyCommand.DEFAULT_POLICY));
         if (!Files.exists(file) && request.keyFile().isEmpty()) {
             throw new CannotVerifyException("statement.keys", file);
         }
@@ -188,14 +175,5 @@ final class VerifyStatementCommand {
             throw new CannotVerifyException("statement.keys", file);
         }
         return keys;
-    }
-
-    /** Reads at most one byte past the limit, which is enough to detect an oversized file. */
-    private static byte[] read(Path file, int maxBytes) throws CannotVerifyException {
-        try (var in = Files.newInputStream(file)) {
-            return in.readNBytes(maxBytes + 1);
-        } catch (IOException e) {
-            throw new CannotVerifyException("error.read", file, e.getClass().getSimpleName());
-        }
     }
 }

@@ -1,7 +1,5 @@
 package org.chancery.ledger.witness;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,10 +37,7 @@ record AddCheckpointRequest(long oldSize, List<Hash> proof, SignedNote note, Che
     }
 
     static AddCheckpointRequest parse(byte[] body) throws MalformedTextException {
-        if (body.length > MAX_BYTES) {
-            throw new MalformedTextException(1, FormatError.TOO_LONG);
-        }
-        String text = decode(body);
+        String text = CanonicalParser.text(body, MAX_BYTES);
         int end = text.indexOf("\n\n");
         if (end < 0) {
             throw new MalformedTextException(1, FormatError.NO_EMPTY_LINE);
@@ -65,17 +60,6 @@ record AddCheckpointRequest(long oldSize, List<Hash> proof, SignedNote note, Che
                     .orElseThrow(() -> new MalformedTextException(line, FormatError.BAD_HASH)));
         }
         return of(oldSize.getAsLong(), proof, SignedNote.parse(text.substring(end + 2)));
-    }
-
-    private static String decode(byte[] body) throws MalformedTextException {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(body))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            throw new MalformedTextException(1, FormatError.NOT_UTF8);
-        }
     }
 
     TreeHead head() {

@@ -43,13 +43,7 @@ final class ConformanceStatementStore {
                     .verify(Files.readAllBytes(statementFile), Optional.of(Files.readAllBytes(findingsFile)));
             if (outcome instanceof Outcome.Genuine genuine
                     && genuine.note().origin().equals(origin)) {
-                return Optional.of(ConformanceStatementFactory.create(
-                        key.name(),
-                        key.text(),
-                        genuine.note().head(),
-                        genuine.note().at(),
-                        genuine.findings().orElseThrow(),
-                        genuine.note().note().render()));
+                return Optional.of(ConformanceStatementFactory.create(genuine));
             }
             LOG.warn(
                     "{} is not a valid statement of this witness; ignoring it, a new one will be issued",

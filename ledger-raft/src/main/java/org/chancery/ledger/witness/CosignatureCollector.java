@@ -131,7 +131,7 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
     }
 
     private static List<Integer> signers(Checkpoint checkpoint) {
-        return parse(checkpoint).note().signatures().stream()
+        return CheckpointNote.of(checkpoint).note().signatures().stream()
                 .map(SignedNote.Signature::keyId)
                 .toList();
     }
@@ -146,15 +146,7 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
     }
 
     private static boolean isSigned(Checkpoint checkpoint, List<VerifierKey> keys) {
-        return keys.stream().anyMatch(parse(checkpoint)::isSignedBy);
-    }
-
-    private static CheckpointNote parse(Checkpoint checkpoint) {
-        try {
-            return CheckpointNote.parse(checkpoint.note());
-        } catch (MalformedTextException e) {
-            throw new IllegalStateException("cannot parse a checkpoint issued by this log", e);
-        }
+        return keys.stream().anyMatch(CheckpointNote.of(checkpoint)::isSignedBy);
     }
 
     @Override

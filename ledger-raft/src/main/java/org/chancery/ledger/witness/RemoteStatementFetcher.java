@@ -58,13 +58,7 @@ final class RemoteStatementFetcher {
         byte[] list = get(witness, path + "/" + note.findings().hex(), MAX_FINDINGS_BYTES)
                 .orElseThrow(() -> new RemoteWitnessException("it does not serve the list of its statement"));
         Outcome.Genuine verified = requireAuthentic(keys, statement, Optional.of(list));
-        return Optional.of(ConformanceStatementFactory.create(
-                verified.signer().name(),
-                verified.signer().text(),
-                note.head(),
-                note.at(),
-                verified.findings().orElseThrow(),
-                note.note().render()));
+        return Optional.of(ConformanceStatementFactory.create(verified));
     }
 
     /** Detects a replayed statement, which could hide later findings. */

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.ResourceBundle;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.chancery.ledger.TextSanitizer;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.junit.jupiter.api.AfterEach;
@@ -286,7 +287,7 @@ class VerifyCommandTest {
 
     @Test
     void terminalControlCharactersAreEscaped() {
-        assertThat(VerifierMessages.sanitize("a\u001b[2Jb\u202ec\u0007")).isEqualTo("a\\u001b[2Jb\\u202ec\\u0007");
+        assertThat(TextSanitizer.sanitize("a\u001b[2Jb\u202ec\u0007")).isEqualTo("a\\u001b[2Jb\\u202ec\\u0007");
     }
 
     @Test

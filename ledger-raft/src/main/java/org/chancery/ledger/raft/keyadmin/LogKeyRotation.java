@@ -1,6 +1,5 @@
 package org.chancery.ledger.raft.keyadmin;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -26,6 +25,7 @@ import org.chancery.ledger.raft.keys.LogKeyFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.raft.voter.GroupTopology;
 import org.chancery.ledger.raft.voter.VoterSlot;
+import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
 import org.chancery.ledger.verify.MalformedTextException;
@@ -365,11 +365,7 @@ final class LogKeyRotation {
     }
 
     private static boolean isMet(WitnessPolicy policy, String receipt) {
-        try {
-            ReceiptText read = ReceiptText.parse(receipt.getBytes(StandardCharsets.UTF_8));
-            return policy.evaluate(read.checkpoint().note()).met();
-        } catch (MalformedTextException e) {
-            throw new IllegalStateException("cannot parse a receipt issued by this log", e);
-        }
+        CheckpointNote checkpoint = ReceiptText.ofIssued(receipt).checkpoint();
+        return policy.evaluate(checkpoint.note()).met();
     }
 }
