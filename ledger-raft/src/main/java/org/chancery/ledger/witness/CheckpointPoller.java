@@ -56,9 +56,8 @@ final class CheckpointPoller {
             if (unsigned.isPresent()) {
                 return new Result.Rejected(unsigned.get());
             }
-            Optional<SignedNote> cosigned = witness.latestCheckpoint(served.origin());
-            TreeHead last =
-                    cosigned.isPresent() ? CheckpointText.of(cosigned.get()).head() : TreeHead.EMPTY;
+            Optional<TreeHead> cosigned = witness.cosignedHead(served.origin());
+            TreeHead last = cosigned.orElse(TreeHead.EMPTY);
             if (cosigned.isPresent() && last.equals(served.head())) {
                 return new Result.Unchanged(served.origin(), last.size());
             }

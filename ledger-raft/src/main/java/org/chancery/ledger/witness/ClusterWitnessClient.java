@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.verify.CanonicalParser;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.WitnessKey;
 
 /**
@@ -38,18 +37,11 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
     }
 
     private static String handle(Witness witness, byte[] body) {
-        try {
-            return switch (witness.addCheckpoint(AddCheckpointRequest.parse(body))) {
-                case AddCheckpointResponse.Cosigned cosigned ->
-                    "200\n" + cosigned.signature().line();
-                case AddCheckpointResponse.Conflict conflict -> "409\n" + conflict.size();
-                case AddCheckpointResponse.Rejected rejected ->
-                    rejected.reason().status() + "\n" + rejected.reason().text();
-            };
-        } catch (MalformedTextException e) {
-            return AddCheckpointResponse.Reason.MALFORMED.status() + "\n"
-                    + AddCheckpointResponse.Reason.MALFORMED.text();
-        }
+        return switch (witness.addCheckpoint(body)) {
+            case AddCheckpointResponse.Cosigned(var signature) -> OK + signature.line();
+            case AddCheckpointResponse.Conflict(long size) -> "409\n" + size;
+            case AddCheckpointResponse.Rejected(var reason) -> reason.status() + "\n" + reason.text();
+        };
     }
 
     @Override
@@ -95,10 +87,5 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
     @Override
     public boolean isMember() {
         return true;
-    }
-
-    @Override
-    public Optional<Witness> local() {
-        return Optional.empty();
     }
 }

@@ -75,9 +75,4 @@ record HttpWitnessClient(BoundedHttpClient http, URI prefix, WitnessKey key) imp
         String line = body.lines().findFirst().orElse("");
         return line.substring(0, Math.min(line.length(), 200));
     }
-
-    @Override
-    public Optional<Witness> local() {
-        return Optional.empty();
-    }
 }

@@ -9,9 +9,6 @@ import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.ConformanceCheckerFactory;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.verify.CheckpointText;
-import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.SignedNote;
 
 /**
  * Checks a remote log's conformance up to the witness's cosigned head, reading entries from tiles and models by hash.
@@ -42,12 +39,12 @@ final class RemoteLogAuditor implements AutoCloseable {
 
     /** Starts checking up to the last cosigned head, without blocking. */
     void catchUp(String origin) {
-        cosignedHead(origin).ifPresent(head -> worker.submit(head, log.viewAt(head.size())));
+        witness.cosignedHead(origin).ifPresent(head -> worker.submit(head, log.viewAt(head.size())));
     }
 
     /** Like {@link #catchUp}, but waits for the statement or a failure. */
     void catchUpAndWait(String origin) throws InterruptedException {
-        Optional<TreeHead> head = cosignedHead(origin);
+        Optional<TreeHead> head = witness.cosignedHead(origin);
         catchUp(origin);
         while (head.isPresent()
                 && worker.failure(attestor.witness()).isEmpty()
@@ -56,18 +53,6 @@ final class RemoteLogAuditor implements AutoCloseable {
                                 statement.head().size() >= head.get().size())
                         .isEmpty()) {
             worker.awaitProgress();
-        }
-    }
-
-    private Optional<TreeHead> cosignedHead(String origin) {
-        return witness.latestCheckpoint(origin).map(RemoteLogAuditor::head);
-    }
-
-    private static TreeHead head(SignedNote cosigned) {
-        try {
-            return CheckpointText.of(cosigned).head();
-        } catch (MalformedTextException e) {
-            throw new IllegalStateException("cannot parse a cosigned checkpoint", e);
         }
     }
 

@@ -66,7 +66,7 @@ final class SplitViewDetector {
     Result compare(String origin, TiledLogClient log) {
         try {
             Optional<SignedNote> remote = fetchCheckpoint(origin);
-            Optional<SignedNote> own = witness.latestCheckpoint(origin);
+            Optional<TreeHead> own = witness.cosignedHead(origin);
             if (remote.isEmpty() || own.isEmpty()) {
                 return new Result.NoCheckpoint(peer);
             }
@@ -76,7 +76,7 @@ final class SplitViewDetector {
             }
             CheckpointText text = CheckpointText.of(remote.get());
             return text.origin().equals(origin)
-                    ? compare(text, remote.get(), CheckpointText.of(own.get()).head(), log)
+                    ? compare(text, remote.get(), own.get(), log)
                     : new Result.Invalid(peer, "it is about another log");
         } catch (MalformedTextException e) {
             return new Result.Invalid(peer, e.getMessage());

@@ -16,6 +16,7 @@ import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Sha256;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.DirectoryLock;
 import org.chancery.ledger.log.DiskIo;
 import org.chancery.ledger.log.FileSigningKey;
@@ -44,27 +45,33 @@ public final class Witness implements AutoCloseable {
     private final Clock clock;
     private final WitnessSigner signer;
     private final FileSigningKey conformanceKey;
-    private final Map<String, WitnessedLog> logs;
+    private final Map<String, WitnessedLog> logs = new ConcurrentSkipListMap<>();
     private final Map<String, ConformanceAttestor> attestors = new ConcurrentHashMap<>();
     private final PeerComparisonTracker comparisons = new PeerComparisonTracker();
     private final Map<String, PeerComparisonTracker> shardComparisons = new ConcurrentSkipListMap<>();
     private final DirectoryLock lock;
 
     private Witness(
-            Path directory,
-            DiskIo disk,
-            Clock clock,
-            WitnessSigner signer,
-            FileSigningKey conformanceKey,
-            Map<String, WitnessedLog> logs,
-            DirectoryLock lock) {
+            Path directory, String name, Collection<VerifierKey> logKeys, Clock clock, DiskIo disk, DirectoryLock lock)
+            throws IOException {
+        if (!SignedNote.isKeyName(name)) {
+            throw new IOException("'" + name + "' is not a valid key name: no spaces, no plus sign");
+        }
         this.directory = directory;
         this.disk = disk;
         this.clock = clock;
-        this.signer = signer;
-        this.conformanceKey = conformanceKey;
-        this.logs = logs;
         this.lock = lock;
+        Path keys = directory.resolve("keys");
+        this.signer = WitnessSigner.open(keys.resolve("witness.p12"), name, clock);
+        Files.writeString(directory.resolve("witness.vkey"), key().text() + "\n");
+        this.conformanceKey = FileSigningKey.open(
+                keys.resolve(CONFORMANCE_ROLE + ".p12"), CONFORMANCE_ROLE, name + "/" + CONFORMANCE_ROLE);
+        Files.writeString(
+                directory.resolve(CONFORMANCE_ROLE + ".vkey"), conformanceKey().text() + "\n");
+        Map<String, List<VerifierKey>> byOrigin = logKeys.stream().collect(Collectors.groupingBy(VerifierKey::name));
+        for (List<VerifierKey> log : byOrigin.values()) {
+            openLog(log.getFirst().name(), log);
+        }
     }
 
     /**
@@ -85,7 +92,7 @@ public final class Witness implements AutoCloseable {
             Files.createDirectories(directory);
             DirectoryLock lock = DirectoryLock.acquire(directory);
             try {
-                return open(directory, name, logs, clock, disk, lock);
+                return new Witness(directory, name, logs, clock, disk, lock);
             } catch (IOException | RuntimeException e) {
                 lock.close();
                 throw e;
@@ -94,32 +101,6 @@ public final class Witness implements AutoCloseable {
             throw new LedgerException.Unavailable(
                     "The witness in " + directory + " does not start: " + e.getMessage(), e);
         }
-    }
-
-    private static Witness open(
-            Path directory, String name, Collection<VerifierKey> logs, Clock clock, DiskIo disk, DirectoryLock lock)
-            throws IOException {
-        if (!SignedNote.isKeyName(name)) {
-            throw new IOException("'" + name + "' is not a valid key name: no spaces, no plus sign");
-        }
-        WitnessSigner signer = WitnessSigner.open(directory.resolve("keys").resolve("witness.p12"), name, clock);
-        Files.writeString(directory.resolve("witness.vkey"), signer.publicKey().text() + "\n");
-        FileSigningKey conformanceKey = FileSigningKey.open(
-                directory.resolve("keys").resolve(CONFORMANCE_ROLE + ".p12"),
-                CONFORMANCE_ROLE,
-                name + "/" + CONFORMANCE_ROLE);
-        Files.writeString(
-                directory.resolve(CONFORMANCE_ROLE + ".vkey"),
-                conformanceKey.verifierKey().text() + "\n");
-        Map<String, List<VerifierKey>> byOrigin = logs.stream().collect(Collectors.groupingBy(VerifierKey::name));
-        Map<String, WitnessedLog> witnessed = new ConcurrentSkipListMap<>();
-        for (Map.Entry<String, List<VerifierKey>> log : byOrigin.entrySet()) {
-            Path files = directory.resolve("logs").resolve(originHash(log.getKey()));
-            witnessed.put(
-                    log.getKey(),
-                    new WitnessedLog(log.getKey(), log.getValue(), signer, new WitnessCheckpointStore(files, disk)));
-        }
-        return new Witness(directory, disk, clock, signer, conformanceKey, witnessed, lock);
     }
 
     /** Replaces the keys trusted for their log. */
@@ -136,14 +117,28 @@ public final class Witness implements AutoCloseable {
         String origin = log.getFirst().name();
         try {
             if (!logs.containsKey(origin)) {
-                logs.put(
-                        origin,
-                        new WitnessedLog(origin, log, signer, new WitnessCheckpointStore(logDirectory(origin), disk)));
+                openLog(origin, log);
             }
         } catch (IOException e) {
             throw new LedgerException.Unavailable(
                     "The witness in " + directory + " cannot follow " + origin + ": " + e.getMessage(), e);
         }
+    }
+
+    private void openLog(String origin, List<VerifierKey> keys) throws IOException {
+        WitnessCheckpointStore store = new WitnessCheckpointStore(logDirectory(origin), disk);
+        logs.put(origin, new WitnessedLog(origin, keys, signer, store));
+    }
+
+    private Optional<String> findOrigin(String hash) {
+        return logs.keySet().stream()
+                .filter(origin -> originHash(origin).equals(hash))
+                .findFirst();
+    }
+
+    /** Returns the tree head of {@link #latestCheckpoint}. */
+    Optional<TreeHead> cosignedHead(String origin) {
+        return latestCheckpoint(origin).map(any -> logs.get(origin).head());
     }
 
     /** Returns the public key for its cosignatures. */
@@ -190,10 +185,7 @@ public final class Witness implements AutoCloseable {
 
     /** As {@link #latestCheckpoint}, by the lower-case hex SHA-256 of the origin, as C2SP tlog-witness serves it. */
     Optional<SignedNote> latestCheckpointByHash(String hash) {
-        return logs.values().stream()
-                .filter(log -> originHash(log.origin()).equals(hash))
-                .findFirst()
-                .flatMap(WitnessedLog::latest);
+        return findOrigin(hash).flatMap(this::latestCheckpoint);
     }
 
     /** Returns the public key for its conformance statements and case certificates. */
@@ -235,9 +227,7 @@ public final class Witness implements AutoCloseable {
      * @param caseHash the same hash of the case's pseudonym
      */
     Optional<CaseCertificateNote> certificateByHash(String log, String caseHash) {
-        return logs.keySet().stream()
-                .filter(origin -> originHash(origin).equals(log))
-                .findFirst()
+        return findOrigin(log)
                 .flatMap(origin -> new CaseCertificateStore(certificateDirectory(origin)).findByHash(caseHash))
                 .filter(stored -> stored.isSignedBy(conformanceKey()));
     }
@@ -254,10 +244,7 @@ public final class Witness implements AutoCloseable {
 
     /** As {@link #latestStatement}, by the lower-case hex SHA-256 of the origin. */
     Optional<ConformanceStatement> latestStatementByHash(String hash) {
-        return logs.keySet().stream()
-                .filter(origin -> originHash(origin).equals(hash))
-                .findFirst()
-                .flatMap(this::latestStatement);
+        return findOrigin(hash).flatMap(this::latestStatement);
     }
 
     /** Returns how often it saw this log sign two roots for one size. */

@@ -16,5 +16,7 @@ interface WitnessClient {
     AddCheckpointResponse addCheckpoint(AddCheckpointRequest request);
 
     /** The witness itself, if it runs in this process. */
-    Optional<Witness> local();
+    default Optional<Witness> local() {
+        return Optional.empty();
+    }
 }

@@ -136,19 +136,10 @@ final class WitnessServer implements AutoCloseable {
                     .append(" size ")
                     .append(log.head().size());
             text.append(" root ").append(log.head().root().base64()).append('\n');
-            log.inconsistencies()
-                    .forEach(pair -> text.append("inconsistent ")
-                            .append(log.origin())
-                            .append(' ')
-                            .append(pair.getFileName())
-                            .append('\n'));
-            log.splitViews()
-                    .forEach(pair -> text.append("split-view ")
-                            .append(log.origin())
-                            .append(' ')
-                            .append(pair.getFileName())
-                            .append('\n'));
-        }
+            String origin = log.origin() + " ";
+            log.inconsistencies().forEach(pair -> text.append("inconsistent " + origin + pair.getFileName() + "\n"));
+            log.splitViews().forEach(pair -> text.append("split-view " + origin + pair.getFileName() + "\n"));
+            }
         witness.comparisons()
                 .all()
                 .forEach(peer -> text.append(comparison(peer)).append('\n'));

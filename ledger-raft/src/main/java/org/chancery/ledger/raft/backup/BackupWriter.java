@@ -49,11 +49,6 @@ final class BackupWriter {
         this.target = new BackupDirectory(target);
     }
 
-    static LedgerBackup.BackupResult create(
-            LedgerNodeConfig config, Path target, Optional<Path> subjectKeys, String settings) {
-        return create(config, target, subjectKeys, settings, BackupSource.TIMEOUT);
-    }
-
     /** @param quorumTimeout time to wait for a quorum, which shards and subject keys need */
     static LedgerBackup.BackupResult create(
             LedgerNodeConfig config, Path target, Optional<Path> subjectKeys, String settings, Duration quorumTimeout) {

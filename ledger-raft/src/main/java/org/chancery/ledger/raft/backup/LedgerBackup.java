@@ -68,7 +68,7 @@ public final class LedgerBackup {
      */
     public static BackupResult create(
             LedgerNodeConfig config, Path directory, Optional<Path> subjectKeys, String settings) {
-        return BackupWriter.create(config, directory, subjectKeys, settings);
+        return BackupWriter.create(config, directory, subjectKeys, settings, BackupSource.TIMEOUT);
     }
 
     /**

@@ -10,15 +10,10 @@ import org.chancery.ledger.raft.voter.VoterSlot;
 
 /** One voter's view of a shard ledger. It serves an engine like the main ledger, but has its own leader. */
 final class ShardLedger extends VoterLedger {
-
-    private final VoterSlot slot;
-    private final LocalVoterGroup group;
     private final String name;
 
     ShardLedger(VoterSlot slot, String name, LocalVoterGroup group) {
         super(slot, slot.dispatcher(name), group, SideLedgerService.none());
-        this.slot = slot;
-        this.group = group;
         this.name = name;
     }
 

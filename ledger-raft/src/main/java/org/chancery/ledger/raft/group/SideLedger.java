@@ -15,15 +15,10 @@ import org.chancery.ledger.raft.voter.VoterSlot;
 
 /** One voter's view of a side ledger. Its checkpoints are anchored in the main ledger rather than cosigned. */
 final class SideLedger extends VoterLedger {
-
-    private final VoterSlot slot;
-    private final LocalVoterGroup group;
     private final String name;
 
     SideLedger(VoterSlot slot, String name, LocalVoterGroup group) {
         super(slot, slot.dispatcher(name), group, SideLedgerService.none());
-        this.slot = slot;
-        this.group = group;
         this.name = name;
     }
 

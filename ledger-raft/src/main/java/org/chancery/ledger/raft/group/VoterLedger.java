@@ -36,10 +36,10 @@ class VoterLedger implements Ledger {
     private static final long RECEIPT_TIMEOUT_MILLIS = 5_000;
     private static final int COSIGNING_TIMEOUT_MILLIS = 500;
 
-    private final VoterSlot slot;
+    protected final VoterSlot slot;
     private final LeafDispatcher dispatcher;
     private final LedgerAppender appender;
-    private final LocalVoterGroup group;
+    protected final LocalVoterGroup group;
     private final PublishedCheckpointSelector checkpointSelector = new PublishedCheckpointSelector();
     private final SideLedgerService sideLedgers;
 

@@ -9,6 +9,8 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.log.FileSigningKey;
+import org.chancery.ledger.raft.keys.KeyEntryIndex;
+import org.chancery.ledger.raft.keys.LogKeyFiles;
 
 /**
  * Manages a log's signing keys. Each change is a log entry that carries the signatures of the officers who authorised
@@ -149,7 +151,7 @@ public final class LogKeyAdmin {
      * @param data data directory of a running or stopped node
      */
     public static Optional<String> history(Path data) {
-        return LogKeyRotation.publishedHistory(data);
+        return KeyEntryIndex.lacksOfficers(data) ? Optional.empty() : LogKeyFiles.publishedHistory(data);
     }
 
     /**

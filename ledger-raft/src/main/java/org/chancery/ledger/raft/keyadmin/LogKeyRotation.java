@@ -1,6 +1,5 @@
 package org.chancery.ledger.raft.keyadmin;
 
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,11 +63,6 @@ final class LogKeyRotation {
         this.clock = clock;
         this.files = LogKeyFiles.main(config.data());
         this.localVoters = GroupTopology.of(config).localVoters();
-    }
-
-    /** See {@link LogKeyAdmin#history}. */
-    static Optional<String> publishedHistory(Path data) {
-        return KeyEntryIndex.lacksOfficers(data) ? Optional.empty() : LogKeyFiles.publishedHistory(data);
     }
 
     /** See {@link LogKeyAdmin#rotate}. */

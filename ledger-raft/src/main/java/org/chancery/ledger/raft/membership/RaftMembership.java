@@ -8,6 +8,7 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.chancery.ledger.verify.SiblingLogs;
 
 /**
  * The voters and their addresses.
@@ -70,7 +71,7 @@ public record RaftMembership(String origin, List<RaftPeer> peers) {
 
     /** Returns a side ledger's origin: the main origin with its last segment replaced. */
     public String sideOrigin(String name) {
-        return origin.substring(0, origin.lastIndexOf('/') + 1) + name;
+        return SiblingLogs.of(origin, name);
     }
 
     /** Returns the peers with these ids; a removed one gets an unreachable address. */
