@@ -65,7 +65,7 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
 
     @Override
     public Optional<byte[]> read(String path, int maxBytes) throws IOException {
-        byte[] response = ask(path);
+        byte[] response = requestFile(path);
         String status = new String(response, 0, Math.min(response.length, OK.length()), StandardCharsets.UTF_8);
         if (status.equals(NOT_FOUND)) {
             return Optional.empty();
@@ -76,7 +76,7 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
         return Optional.of(Arrays.copyOfRange(response, OK.length(), response.length));
     }
 
-    private byte[] ask(String path) throws IOException {
+    private byte[] requestFile(String path) throws IOException {
         try {
             return messaging.request(member, FILE_TOPIC, path.getBytes(StandardCharsets.UTF_8), TIMEOUT);
         } catch (LedgerException.Unavailable e) {

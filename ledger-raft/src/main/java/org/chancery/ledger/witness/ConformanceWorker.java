@@ -66,7 +66,7 @@ final class ConformanceWorker implements AutoCloseable {
         this.attestors = attestors;
         this.retryDelay = retryDelay;
         this.stallThreshold = stallThreshold;
-        this.thread = Thread.ofPlatform().daemon().name("judging").start(this::run);
+        this.thread = Thread.ofPlatform().daemon().name("conformance-worker").start(this::run);
     }
 
     /** Submits a cosigned head without blocking. */

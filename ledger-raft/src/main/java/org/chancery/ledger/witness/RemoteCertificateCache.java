@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Accepted certificates are persisted, so a case stays certified while the witness is offline. Later rejected ones
  * are persisted too, because they retract the accepted one. Stored certificates are trusted only after signature
- * verification. Thread-safe, but {@link #round} must be called by one thread.
+ * verification. Thread-safe, but {@link #poll} must be called by one thread.
  */
 final class RemoteCertificateCache {
 
@@ -55,7 +55,7 @@ final class RemoteCertificateCache {
     private final Map<String, String> rejectionReasons = new BoundedMap<>();
     private final Deque<String> backlog = new ArrayDeque<>();
     private Optional<CaseCertificateIssuer> local = Optional.empty();
-    private int looked;
+    private int nextBucket;
     private long round;
 
     /** A map that retains only its newest entries. */
@@ -107,10 +107,10 @@ final class RemoteCertificateCache {
 
     /** Queues a request for a case that a local witness has certified. */
     synchronized void onLocalCertificate(CaseCertificateNote local) {
-        boolean looked = Optional.ofNullable(pending.get(local.caseName()))
+        boolean viewed = Optional.ofNullable(pending.get(local.caseName()))
                 .filter(PendingFetch::viewed)
                 .isPresent();
-        enqueue(local.caseName(), local.last(), Optional.of(RemoteCertificateFetcher.CaseRange.of(local)), looked);
+        enqueue(local.caseName(), local.last(), Optional.of(RemoteCertificateFetcher.CaseRange.of(local)), viewed);
     }
 
     /** Also requests, a few per round, the cases certified locally before the last restart. */
@@ -123,9 +123,9 @@ final class RemoteCertificateCache {
             return; // already queued cases come first
         }
         for (int left = BUCKETS_PER_ROUND;
-                left > 0 && backlog.isEmpty() && looked < CaseCertificateStore.BUCKETS;
+                left > 0 && backlog.isEmpty() && nextBucket < CaseCertificateStore.BUCKETS;
                 left--) {
-            backlog.addAll(local.get().missingFrom(looked++, accepted));
+            backlog.addAll(local.get().missingFrom(nextBucket++, accepted));
         }
         for (int left = REQUESTS_PER_ROUND; left > 0 && !backlog.isEmpty(); left--) {
             local.get().findByHash(backlog.removeFirst()).ifPresent(this::onLocalCertificate);
@@ -144,8 +144,8 @@ final class RemoteCertificateCache {
     }
 
     private void enqueue(
-            String caseName, long last, Optional<RemoteCertificateFetcher.CaseRange> local, boolean looked) {
-        pending.put(caseName, new PendingFetch(caseName, last, local, looked, 0, 0));
+            String caseName, long last, Optional<RemoteCertificateFetcher.CaseRange> local, boolean viewed) {
+        pending.put(caseName, new PendingFetch(caseName, last, local, viewed, 0, 0));
     }
 
     /** Finds a case's stored certificate. The caller's policy decides whether its signer is trusted. */

@@ -81,7 +81,7 @@ final class RemoteConformancePoller implements AutoCloseable {
         this.threads = this.witnesses.stream()
                 .map(one -> Thread.ofPlatform()
                         .daemon()
-                        .name("other-judge " + one.key().name())
+                        .name("conformance-poller-" + one.key().name())
                         .start(() -> run(one)))
                 .toList();
     }

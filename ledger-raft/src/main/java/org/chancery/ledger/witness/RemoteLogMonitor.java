@@ -21,7 +21,7 @@ final class RemoteLogMonitor implements AutoCloseable {
     private final Optional<ConformanceCheckerFactory> checkerFactory;
     private final Clock clock;
     private final TiledLogClient log;
-    private final CheckpointPoller follower;
+    private final CheckpointPoller poller;
     private final List<SplitViewDetector> peers;
     private Optional<String> origin = Optional.empty();
     private Optional<RemoteLogAuditor> auditor = Optional.empty();
@@ -43,7 +43,7 @@ final class RemoteLogMonitor implements AutoCloseable {
         this.checkerFactory = checkerFactory;
         this.clock = clock;
         this.log = new TiledLogClient(http, url);
-        this.follower = new CheckpointPoller(log, witness);
+        this.poller = new CheckpointPoller(log, witness);
         this.comparisons = shard(url).map(witness::comparisons).orElseGet(witness::comparisons);
         comparisons.register(peers, clock.instant());
         this.peers = peers.stream()
@@ -61,7 +61,7 @@ final class RemoteLogMonitor implements AutoCloseable {
 
     /** Polls the log once, and checks everything cosigned so far regardless of the result. */
     CheckpointPoller.Result poll() {
-        CheckpointPoller.Result result = follower.poll();
+        CheckpointPoller.Result result = poller.poll();
         switch (result) {
             case CheckpointPoller.Result.Cosigned one when isWrongLog(one.origin()) -> result = wrongLog(one.origin());
             case CheckpointPoller.Result.Unchanged one when isWrongLog(one.origin()) -> result = wrongLog(one.origin());

@@ -17,22 +17,22 @@ import org.chancery.ledger.LedgerException;
 public final class PendingAppend {
 
     private enum State {
-        ASKED,
+        QUEUED,
         PROPOSED,
         WITHDRAWN
     }
 
     private final CompletableFuture<AppendResult> outcome = new CompletableFuture<>();
-    private final AtomicReference<State> state = new AtomicReference<>(State.ASKED);
+    private final AtomicReference<State> state = new AtomicReference<>(State.QUEUED);
 
     /** Marks the entry as entering the Raft log. Returns false if it was withdrawn and must not enter. */
     boolean markProposed() {
-        return state.compareAndSet(State.ASKED, State.PROPOSED) || state.get() == State.PROPOSED;
+        return state.compareAndSet(State.QUEUED, State.PROPOSED) || state.get() == State.PROPOSED;
     }
 
     /** Records that the entry did not enter the log, so it can be withdrawn again. */
     void unmarkProposed() {
-        state.compareAndSet(State.PROPOSED, State.ASKED);
+        state.compareAndSet(State.PROPOSED, State.QUEUED);
     }
 
     /** Returns whether the caller is still waiting. */
@@ -47,7 +47,7 @@ public final class PendingAppend {
 
     /** @return whether the entry had not entered the Raft log and now never will */
     boolean withdraw() {
-        return state.compareAndSet(State.ASKED, State.WITHDRAWN) || state.get() == State.WITHDRAWN;
+        return state.compareAndSet(State.QUEUED, State.WITHDRAWN) || state.get() == State.WITHDRAWN;
     }
 
     /** @return whether the caller was still waiting and received the result */

@@ -22,7 +22,7 @@ final class DiskSpaceMonitor implements AutoCloseable {
     private final VoterSlot slot;
     private final LocalVoterGroup group;
     private final Thread thread =
-            Thread.ofPlatform().daemon().name("disk-watch").unstarted(this::run);
+            Thread.ofPlatform().daemon().name("disk-monitor").unstarted(this::run);
     private boolean suspended;
     private volatile boolean closed;
 

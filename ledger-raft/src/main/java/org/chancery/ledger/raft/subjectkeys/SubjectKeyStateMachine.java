@@ -188,7 +188,7 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
         peers.registerLeader(role.getFollowerInfo().getLeaderInfo().getId());
         CompletableFuture<TermIndex> done = new CompletableFuture<>();
         copying = true;
-        Thread.ofPlatform().daemon().name("person-keys-copy").start(() -> {
+        Thread.ofPlatform().daemon().name("subject-keys-copy").start(() -> {
             try {
                 table.replaceWith(SubjectKeyTransfer.fetch(peers, leader));
                 transfer.wipe();

@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
 final class FastFailoverDetector implements AutoCloseable {
 
     /** The topic of requests between followers. */
-    static final String TOPIC = "heir";
+    static final String TOPIC = "failover-candidate";
 
     private static final Logger LOG = LoggerFactory.getLogger(FastFailoverDetector.class);
     private static final long POLL_INTERVAL_MILLIS = 50;
@@ -55,28 +54,22 @@ final class FastFailoverDetector implements AutoCloseable {
 
     private final RaftVoter voter;
     private final ClusterMessaging messaging;
-    private final Thread thread;
-    private volatile boolean closed;
+    private final PollingThread thread;
 
     FastFailoverDetector(RaftVoter voter, ClusterMessaging messaging) {
         this.voter = voter;
         this.messaging = messaging;
         messaging.registerHandler(TOPIC, this::handle);
-        this.thread = Thread.ofPlatform().daemon().name("succession").start(this::run);
+        this.thread = new PollingThread(
+                "fast-failover",
+                POLL_INTERVAL_MILLIS,
+                this::checkGroups,
+                e -> LOG.debug("Fast failover failed; relying on election timeouts", e));
     }
 
-    private void run() {
-        while (!closed) {
-            try {
-                TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
-                for (RaftServer.Division group : voter.groups().values()) {
-                    check(group);
-                }
-            } catch (InterruptedException e) {
-                return;
-            } catch (IOException | RuntimeException e) {
-                LOG.debug("Fast failover failed; relying on election timeouts", e);
-            }
+    private void checkGroups() throws IOException {
+        for (RaftServer.Division group : voter.groups().values()) {
+            check(group);
         }
     }
 
@@ -170,7 +163,6 @@ final class FastFailoverDetector implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        thread.interrupt();
+        thread.close();
     }
 }

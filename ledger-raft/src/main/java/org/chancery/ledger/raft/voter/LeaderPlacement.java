@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -37,13 +36,12 @@ final class LeaderPlacement implements AutoCloseable {
     private final PeerRpc rpc;
     private final ClusterNodeRegistry nodes;
     private final VoterDirectory directory;
-    private final Thread thread;
+    private final PollingThread thread;
     /** Transfer threads by group; accessed only by the polling thread. */
     private final Map<String, Thread> transfers = new HashMap<>();
 
     private boolean bootstrapped;
     private int pollsAsStandby;
-    private volatile boolean closed;
 
     LeaderPlacement(
             RaftVoter voter,
@@ -56,20 +54,11 @@ final class LeaderPlacement implements AutoCloseable {
         this.directory = directory;
         this.voter = voter;
         this.rpc = rpc;
-        this.thread = Thread.ofPlatform().daemon().name("leader-choice").start(this::run);
-    }
-
-    private void run() {
-        while (!closed) {
-            try {
-                TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
-                reconcile();
-            } catch (InterruptedException e) {
-                return;
-            } catch (IOException | RuntimeException e) {
-                LOG.debug("Leadership has not moved yet", e);
-            }
-        }
+        this.thread = new PollingThread(
+                "leader-placement",
+                POLL_INTERVAL_MILLIS,
+                this::reconcile,
+                e -> LOG.debug("Leadership has not moved yet", e));
     }
 
     private void reconcile() throws IOException {
@@ -106,7 +95,7 @@ final class LeaderPlacement implements AutoCloseable {
                 && (previous == null || !previous.isAlive())) {
             transfers.put(
                     name,
-                    Thread.ofPlatform().daemon().name("take-lead").start(() -> requestLeadership(group, leader, self)));
+                    Thread.ofPlatform().daemon().name("leadership-transfer").start(() -> requestLeadership(group, leader, self)));
         }
     }
 
@@ -131,7 +120,6 @@ final class LeaderPlacement implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        thread.interrupt();
+        thread.close();
     }
 }

@@ -33,7 +33,7 @@ final class MembershipReconciler implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipReconciler.class);
     private static final long POLL_INTERVAL_MILLIS = 500;
-    private static final String MAIN_WORKER = "reshaping";
+    private static final String MAIN_WORKER = "membership-reconciler";
 
     /** Maximum time the main groups wait for the shards to remove a node. */
     private static final Duration SHARD_REMOVAL_TIMEOUT = Duration.ofSeconds(15);

@@ -37,7 +37,7 @@ public final class PeerRpc implements ClusterMessaging {
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(2);
 
     private static final String READY_TOPIC = "ready";
-    private static final String FORMAT_TOPIC = "form";
+    private static final String FORMAT_TOPIC = "record-format";
     private static final String GROUP_TOPIC = "group";
     private static final byte[] YES = {1};
     private static final byte[] NO = {0};
@@ -45,7 +45,7 @@ public final class PeerRpc implements ClusterMessaging {
 
     /** Idle threads terminate on their own. */
     static final Executor EXECUTOR = Executors.newCachedThreadPool(
-            Thread.ofPlatform().daemon().name("question").factory());
+            Thread.ofPlatform().daemon().name("peer-rpc").factory());
 
     private final VoterSlot slot;
     private final LeadershipVerifier leadership;

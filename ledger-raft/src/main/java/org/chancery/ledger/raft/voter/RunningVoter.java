@@ -110,7 +110,7 @@ public final class RunningVoter implements AutoCloseable {
         return subjectKeyMachine.table().applied().getIndex();
     }
 
-    /** Like {@link #caughtUpTermSum}, but a follower always catches up first. */
+    /** Like {@link #subjectKeys}, but a follower always catches up first. */
     SubjectKeyTable latestSubjectKeys(Duration timeout) {
         if (peerHeads.isPresent() && !voter.subjectKeyGroup().getInfo().isLeader()) {
             catchUpSubjectKeys(timeout);

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,10 +36,9 @@ final class ShardLeaderBalancer implements AutoCloseable {
     private final ShardMessaging messaging;
     private final int rank;
     private final PeerHeadPoller peerHeads;
-    private final Thread thread;
+    private final PollingThread thread;
     private Optional<String> best = Optional.empty();
     private int stablePolls;
-    private volatile boolean closed;
 
     /** @param rank the shard's ordinal, starting at 1 */
     ShardLeaderBalancer(LedgerReplica replica, ShardMessaging messaging, int rank) {
@@ -48,7 +46,11 @@ final class ShardLeaderBalancer implements AutoCloseable {
         this.messaging = messaging;
         this.rank = rank;
         this.peerHeads = new PeerHeadPoller(replica.voter(), replica.group());
-        this.thread = Thread.ofPlatform().daemon().name("shard-lead").start(this::run);
+        this.thread = new PollingThread(
+                "shard-balancer",
+                POLL_INTERVAL_MILLIS,
+                this::rebalance,
+                e -> LOG.debug("Shard leadership has not moved yet", e));
     }
 
     /**
@@ -66,19 +68,6 @@ final class ShardLeaderBalancer implements AutoCloseable {
     /** Returns the other nodes' tree heads in this shard. */
     PeerHeadPoller peerHeads() {
         return peerHeads;
-    }
-
-    private void run() {
-        while (!closed) {
-            try {
-                TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
-                rebalance();
-            } catch (InterruptedException e) {
-                return;
-            } catch (RuntimeException e) {
-                LOG.debug("Shard leadership has not moved yet", e);
-            }
-        }
     }
 
     private void rebalance() {
@@ -162,8 +151,7 @@ final class ShardLeaderBalancer implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        thread.interrupt();
+        thread.close();
         peerHeads.close();
     }
 }
