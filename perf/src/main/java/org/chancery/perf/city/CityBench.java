@@ -18,9 +18,9 @@ import org.chancery.engine.CaseService;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.Effect;
 import org.chancery.ledger.ConformanceFinding;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.BenchArguments;
 import org.chancery.perf.MachineInfo;
-import org.chancery.perf.faults.ChildJvms;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
@@ -65,7 +65,7 @@ public final class CityBench {
             bench.runWithFaultyDevices(sizes.get(1));
             bench.runWithRejectingSignal(sizes.get(1));
         } finally {
-            ChildJvms.deleteRecursively(bench.directory);
+            DataFiles.deleteRecursively(bench.directory);
         }
         Path chartFile = Files.createDirectories(Path.of("target")).resolve("city.svg");
         System.out.println("The plot is "
@@ -105,7 +105,7 @@ public final class CityBench {
 
     private List<Trip> runBaseline(SimulationSetup setup) throws IOException {
         SteppedClock clock = new SteppedClock();
-        try (SimulatedCity city = SimulatedCity.standalone(setup, newRunDirectory(), clock)) {
+        try (SimulatedCity city = SimulatedCity.standalone(setup, newRunDirectory(), clock.inOfficeZone())) {
             if (city.source() != TrafficForecastService.Source.SIMULATION) {
                 throw new IllegalStateException("This bench needs SUMO: apt install sumo");
             }

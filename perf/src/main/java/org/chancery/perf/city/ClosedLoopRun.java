@@ -63,13 +63,13 @@ final class ClosedLoopRun implements AutoCloseable {
         EngineConfig config = new EngineConfig(
                 "engine-1",
                 new EngineConfig.Database.H2(directory.resolve("engine")),
-                clock,
+                clock.inOfficeZone(),
                 CityServiceBundles.bundles(LegalClock.china()),
                 Map.of(),
                 true);
         engine = EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys());
         engine.onChange(() -> changed.set(true));
-        twin = TwinNode.start(new TwinConfig(directory.resolve("twin"), clock).withSimulation(setup), engine);
+        twin = TwinNode.start(new TwinConfig(directory.resolve("twin"), clock.inOfficeZone()).withSimulation(setup), engine);
         while (!twin.ingest().status().accepting()) {
             Thread.sleep(50);
         }

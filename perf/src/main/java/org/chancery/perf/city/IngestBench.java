@@ -13,11 +13,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.BenchArguments;
 import org.chancery.perf.EmbeddedApplication;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.MachineInfo;
-import org.chancery.perf.faults.ChildJvms;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestService;
@@ -79,7 +79,7 @@ public final class IngestBench {
             }
             missedTargets = bench.missedTargets;
         } finally {
-            ChildJvms.deleteRecursively(directory);
+            DataFiles.deleteRecursively(directory);
         }
         System.out.println(
                 missedTargets.isEmpty() ? "Every aim is met." : "Missed: " + String.join("; ", missedTargets));

@@ -7,17 +7,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.perf.LatencyHistogram;
+import org.chancery.perf.ParallelTasks;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceUplink;
@@ -57,24 +53,17 @@ final class IngestLoadGenerator implements AutoCloseable {
     }
 
     /** Sends at this rate, catching up after backpressure as far as the time allows. */
-    Result send(int perSecond, Duration duration) throws InterruptedException, ExecutionException {
+    Result send(int perSecond, Duration duration) throws InterruptedException {
         LatencyHistogram ackLatencies = new LatencyHistogram();
         AtomicLong cpuNanos = new AtomicLong();
         long start = System.nanoTime();
-        long readings = 0;
-        try (ExecutorService threads = Executors.newFixedThreadPool(GATEWAYS)) {
-            List<Callable<Long>> all = gateways.stream()
-                    .<Callable<Long>>map(gateway -> () -> {
-                        long sent = gateway.send(
-                                perSecond / GATEWAYS / 10, start, start + duration.toNanos(), ackLatencies);
-                        cpuNanos.addAndGet(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
-                        return sent;
-                    })
-                    .toList();
-            for (Future<Long> one : threads.invokeAll(all)) {
-                readings += one.get();
-            }
-        }
+        List<Long> sent = ParallelTasks.run(GATEWAYS, GATEWAYS, i -> {
+            long end = start + duration.toNanos();
+            long count = gateways.get(i).send(perSecond / GATEWAYS / 10, start, end, ackLatencies);
+            cpuNanos.addAndGet(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
+            return count;
+        });
+        long readings = sent.stream().mapToLong(Long::longValue).sum();
         return new Result(
                 readings, Duration.ofNanos(System.nanoTime() - start), ackLatencies, Duration.ofNanos(cpuNanos.get()));
     }

@@ -1,7 +1,6 @@
 package org.chancery.perf.city;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,14 +17,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.perf.Timing;
 
 /**
  * Opens the operator's map in Chromium and records when each alert pin appears. Uses the DevTools protocol directly,
  * because Playwright would add 200 MB to the downloads of {@code chancery run}.
  */
 final class MapBrowserProbe implements WebSocket.Listener, AutoCloseable {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final String SIGN_IN = """
@@ -62,7 +61,7 @@ final class MapBrowserProbe implements WebSocket.Listener, AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            connect(profile.resolve("DevToolsActivePort"));
+            Timing.await("a page in Chromium", TIMEOUT, 500, () -> tryConnect(profile.resolve("DevToolsActivePort")));
             await(SIGN_IN);
             await(OBSERVE_PINS);
         } catch (IOException | RuntimeException e) {
@@ -71,45 +70,34 @@ final class MapBrowserProbe implements WebSocket.Listener, AutoCloseable {
         }
     }
 
-    private void connect(Path portFile) throws IOException, InterruptedException {
-        HttpClient client = HttpClient.newHttpClient();
-        for (long deadline = System.nanoTime() + TIMEOUT.toNanos(); page == null; Thread.sleep(500)) {
-            if (System.nanoTime() > deadline) {
-                throw new IOException("Chromium opens no page");
-            }
-            if (Files.exists(portFile) && Files.size(portFile) > 0) {
-                URI list = URI.create(
-                        "http://127.0.0.1:" + Files.readAllLines(portFile).getFirst() + "/json");
-                for (JsonNode target : JSON.readTree(list.toURL().openStream())) {
-                    if (page == null && target.path("type").asText().equals("page")) {
-                        page = client.newWebSocketBuilder()
-                                .buildAsync(
-                                        URI.create(target.path("webSocketDebuggerUrl")
-                                                .asText()),
-                                        this)
-                                .join();
-                    }
-                }
+    private boolean tryConnect(Path portFile) throws IOException {
+        if (!Files.exists(portFile) || Files.size(portFile) == 0) {
+            return false;
+        }
+        URI list = URI.create("http://127.0.0.1:" + Files.readAllLines(portFile).getFirst() + "/json");
+        for (JsonNode target : JsonCodec.JSON.readTree(list.toURL().openStream())) {
+            if (target.path("type").asText().equals("page")) {
+                URI url = URI.create(target.path("webSocketDebuggerUrl").asText());
+                WebSocket.Builder socket = HttpClient.newHttpClient().newWebSocketBuilder();
+                page = socket.buildAsync(url, this).join();
+                return true;
             }
         }
+        return false;
     }
 
     private void await(String condition) throws IOException, InterruptedException {
-        for (long deadline = System.nanoTime() + TIMEOUT.toNanos();
-                !evaluate(condition).asBoolean();
-                Thread.sleep(500)) {
-            if (System.nanoTime() > deadline) {
-                throw new IOException(
-                        "The page shows: " + evaluate("document.body.innerText").asText());
-            }
+        if (!Timing.poll(TIMEOUT, 500, () -> evaluate(condition).asBoolean())) {
+            throw new IOException(
+                    "The page shows: " + evaluate("document.body.innerText").asText());
         }
     }
 
     private JsonNode evaluate(String script) throws IOException, InterruptedException {
         Map<String, Object> params = Map.of("expression", script, "returnByValue", true);
-        page.sendText(JSON.writeValueAsString(Map.of("id", 1, "method", "Runtime.evaluate", "params", params)), true)
+        page.sendText(JsonCodec.write(Map.of("id", 1, "method", "Runtime.evaluate", "params", params)), true)
                 .join();
-        return JSON.readTree(Objects.requireNonNullElse(responses.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS), "{}"))
+        return JsonCodec.parse(Objects.requireNonNullElse(responses.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS), "{}"))
                 .at("/result/result/value");
     }
 

@@ -2,24 +2,14 @@ package org.chancery.perf.city;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A clock that advances only when the benchmark ticks it. */
-final class SteppedClock extends Clock {
+/** A time source that starts on the morning of a working day and advances only when the benchmark ticks it. */
+final class SteppedClock implements InstantSource {
 
-    private final AtomicReference<Instant> now;
-    private final ZoneId zone;
-
-    /** Starts on the morning of a working day. */
-    SteppedClock() {
-        this(new AtomicReference<>(Instant.parse("2026-12-01T00:00:00Z")), ZoneId.of("Asia/Shanghai"));
-    }
-
-    private SteppedClock(AtomicReference<Instant> now, ZoneId zone) {
-        this.now = now;
-        this.zone = zone;
-    }
+    private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-12-01T00:00:00Z"));
 
     void tick() {
         now.updateAndGet(then -> then.plusSeconds(1));
@@ -30,13 +20,7 @@ final class SteppedClock extends Clock {
         return now.get();
     }
 
-    @Override
-    public ZoneId getZone() {
-        return zone;
-    }
-
-    @Override
-    public Clock withZone(ZoneId other) {
-        return new SteppedClock(now, other);
+    Clock inOfficeZone() {
+        return withZone(ZoneId.of("Asia/Shanghai"));
     }
 }

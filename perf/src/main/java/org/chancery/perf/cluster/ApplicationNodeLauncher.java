@@ -9,9 +9,13 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import org.chancery.perf.ChildProcesses;
+import org.chancery.perf.Timing;
+import org.chancery.perf.faults.ChildJvms;
 import org.chancery.perf.faults.MultiProcessCluster;
 
 /**
@@ -46,40 +50,35 @@ public record ApplicationNodeLauncher(Path jar, MultiProcessCluster cluster) {
                 cluster.dataDirectory(node), PosixFilePermissions.fromString("rwx------"));
         int port = MultiProcessCluster.freePort();
         long start = System.nanoTime();
-        cluster.start(
-                node,
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-XX:+AutoCreateSharedArchive", // same as ./chancery run
-                        "-XX:SharedArchiveFile=" + classArchive(node),
-                        "-Xlog:cds*=off",
-                        "-jar",
-                        jar.toString(),
-                        "run",
-                        "--port=" + port,
-                        "--data=" + data,
-                        "--set=chancery.origin=" + MultiProcessCluster.ORIGIN,
-                        "--profile=demo"));
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            while (!isReady(http, port)) {
-                if (cluster.exitStatus(node).isPresent() || System.nanoTime() - start > BenchTarget.TIMEOUT.toNanos()) {
-                    throw new IOException("the application did not start in " + data + "; see the output beside it");
-                }
-                TimeUnit.MILLISECONDS.sleep(100);
-            }
-        }
-        return (System.nanoTime() - start) / 1e9;
+        List<String> jvmOptions = new ArrayList<>(ChildJvms.classArchiveOptions(classArchive(node)));
+        jvmOptions.add("-Xlog:cds*=off");
+        Process process = cluster.start(node, command(jar, jvmOptions, port, data, MultiProcessCluster.ORIGIN));
+        awaitReady(process, cluster.output(node), port, BenchTarget.TIMEOUT);
+        return Timing.secondsSince(start);
     }
 
-    private static boolean isReady(HttpClient http, int port) throws InterruptedException {
-        HttpRequest readiness = HttpRequest.newBuilder(
-                        URI.create("http://127.0.0.1:" + port + "/actuator/health/readiness"))
-                .timeout(BenchTarget.TIMEOUT)
-                .build();
+    /** Returns the command that runs the application with the demo profile. */
+    public static List<String> command(Path jar, List<String> jvmOptions, int port, Path data, String origin) {
+        List<String> command = new ArrayList<>(List.of(ChildProcesses.jdkTool("java")));
+        command.addAll(jvmOptions);
+        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-jar", jar.toString(), "run", "--profile=demo"));
+        command.addAll(List.of("--port=" + port, "--data=" + data, "--set=chancery.origin=" + origin));
+        return command;
+    }
+
+    /** Waits until the application's readiness probe succeeds. */
+    public static void awaitReady(Process process, Path output, int port, Duration timeout)
+            throws IOException, InterruptedException {
+        URI url = URI.create("http://127.0.0.1:" + port + "/actuator/health/readiness");
+        HttpRequest probe = HttpRequest.newBuilder(url).timeout(timeout).build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            ChildProcesses.awaitReady(process, output, timeout, () -> succeeds(http, probe));
+        }
+    }
+
+    private static boolean succeeds(HttpClient http, HttpRequest probe) throws InterruptedException {
         try {
-            return http.send(readiness, HttpResponse.BodyHandlers.discarding()).statusCode()
-                    == HttpURLConnection.HTTP_OK;
+            return http.send(probe, HttpResponse.BodyHandlers.discarding()).statusCode() == HttpURLConnection.HTTP_OK;
         } catch (IOException notYet) {
             return false;
         }

@@ -3,11 +3,12 @@ package org.chancery.perf.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.perf.ChildProcesses;
 import org.chancery.perf.faults.ChildJvms;
 import org.chancery.perf.faults.MultiProcessCluster;
 import org.chancery.perf.faults.NodeResponse;
@@ -17,7 +18,7 @@ import org.chancery.perf.gate.EngineVariant;
 /** Starts the systems under test, each in its own processes, with a shared clock. */
 final class BenchSystemLauncher {
 
-    private static final long READY_SECONDS = 300;
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
 
     private final Path directory;
     private final BenchResources resources;
@@ -59,13 +60,10 @@ final class BenchSystemLauncher {
         Path data = Files.createDirectories(directory.resolve("operaton-" + replicas));
         Path socket = directory.resolve("operaton-" + replicas + ".line");
         Path output = directory.resolve("operaton-" + replicas + ".out");
-        Process engine = new ProcessBuilder(
-                        command(List.of(data.toString(), socket.toString(), server.url("postgres"))))
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
+        List<String> command = command(List.of(data.toString(), socket.toString(), server.url("postgres")));
+        Process engine = ChildProcesses.start(new ProcessBuilder(command), output);
         resources.open(() -> () -> engine.destroyForcibly().waitFor());
-        awaitReady(engine, socket, output);
+        ChildProcesses.awaitReady(engine, output, READY_TIMEOUT, () -> isResponding(socket));
         processes.add(engine.pid());
         return new BenchTarget(name, List.of(socket), processes);
     }
@@ -74,21 +72,10 @@ final class BenchSystemLauncher {
         return ChildJvms.command(directory, LoadTestNode.class, jvmOptions, arguments);
     }
 
-    private static void awaitReady(Process engine, Path socket, Path output) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_SECONDS);
-        while (!isResponding(socket)) {
-            if (!engine.isAlive() || System.nanoTime() > deadline) {
-                throw new IOException("Operaton alone did not start:\n" + Files.readString(output));
-            }
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
-    }
-
     private static boolean isResponding(Path socket) {
         try {
             return NodeResponse.parse(UnixSocketRpc.call(socket, "lag", BenchTarget.TIMEOUT))
-                            .kind()
-                    == NodeResponse.Kind.TOLD;
+                            .isSuccess();
         } catch (IOException notYet) {
             return false;
         }

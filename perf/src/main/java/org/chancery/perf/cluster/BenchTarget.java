@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import org.chancery.perf.Timing;
 import org.chancery.perf.faults.NodeResponse;
 import org.chancery.perf.faults.UnixSocketRpc;
 
@@ -22,7 +22,7 @@ record BenchTarget(String name, List<Path> sockets, List<Long> pids) {
     String send(int client, String request) throws IOException {
         NodeResponse response =
                 NodeResponse.parse(UnixSocketRpc.call(sockets.get(client % sockets.size()), request, TIMEOUT));
-        if (response.kind() != NodeResponse.Kind.TOLD) {
+        if (!response.isSuccess()) {
             throw new IOException(name + " refused '" + request + "': " + response.text());
         }
         return response.text();
@@ -34,14 +34,9 @@ record BenchTarget(String name, List<Path> sockets, List<Long> pids) {
 
     /** Waits until no node has any replay lag. */
     void awaitCaughtUp() throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         for (int node = 0; node < sockets.size(); node++) {
-            while (!send(node, "lag").equals("0")) {
-                if (System.nanoTime() > deadline) {
-                    throw new IOException(name + ": a standby does not catch up");
-                }
-                TimeUnit.MILLISECONDS.sleep(20);
-            }
+            int client = node;
+            Timing.await(name + " to catch up", TIMEOUT, 20, () -> "0".equals(send(client, "lag")));
         }
     }
 }

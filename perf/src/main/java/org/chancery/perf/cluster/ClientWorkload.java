@@ -1,15 +1,11 @@
 package org.chancery.perf.cluster;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.chancery.perf.ParallelTasks;
 import org.chancery.perf.gate.RegistrationWorkload;
 
 /** A fixed set of clients, the same for every system. Each repeatedly submits a case and completes it. */
@@ -47,20 +43,8 @@ final class ClientWorkload {
             throws IOException, InterruptedException {
         double before = system.cpuSeconds();
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        List<Client> all = new ArrayList<>();
-        try (ExecutorService pool = Executors.newFixedThreadPool(assignments.size())) {
-            List<Future<?>> futures = new ArrayList<>();
-            for (int i = 0; i < assignments.size(); i++) {
-                Client client = new Client(i, system, deadline, stats);
-                all.add(client);
-                futures.add(pool.submit(client::run));
-            }
-            for (Future<?> client : futures) {
-                client.get();
-            }
-        } catch (ExecutionException e) {
-            throw new IOException(e.getCause().getMessage(), e.getCause());
-        }
+        int count = assignments.size();
+        List<Client> all = ParallelTasks.run(count, count, i -> new Client(i, system, deadline, stats).run());
         system.awaitCaughtUp();
         return new ThroughputStats.Block(
                 all.stream().mapToLong(client -> client.inTime).sum(),
@@ -86,8 +70,8 @@ final class ClientWorkload {
             this.stats = stats;
         }
 
-        /** @return always null; the return type makes this a Callable, which may throw */
-        Void run() throws IOException {
+        /** @return this client, with its final counts */
+        Client run() throws IOException {
             do { // at least one case, even if the machine stalled for the whole of a short block
                 long serial = nextSerial();
                 String caseNumber = send(
@@ -99,7 +83,7 @@ final class ClientWorkload {
                     send(ClientAction.COMPLETE, step + " " + task + " " + serial);
                 }
             } while (System.nanoTime() < deadline);
-            return null;
+            return this;
         }
 
         private String send(ClientAction action, String arguments) throws IOException {

@@ -7,12 +7,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.BenchArguments;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.SampleSummary;
-import org.chancery.perf.faults.ChildJvms;
 import org.chancery.testkit.Tool;
 
 /**
@@ -64,7 +63,7 @@ public final class ClusterBench {
     /** Starts all systems, runs the workload against each in turn, and finally replays the cluster's ledger. */
     ClusterBenchResult compare(BenchResources resources) throws Exception {
         Path directory = Files.createTempDirectory("chancery-bench");
-        resources.open(() -> () -> ChildJvms.deleteRecursively(directory));
+        resources.open(() -> () -> DataFiles.deleteRecursively(directory));
         out.println(MachineInfo.describe(directory));
         BenchSystemLauncher launcher = new BenchSystemLauncher(directory, resources, jvmOptions);
         List<BenchTarget> systems = List.of(
@@ -116,7 +115,7 @@ public final class ClusterBench {
             if (!response.equals(ReplayTimer.NO_STANDBY)) {
                 return Double.parseDouble(response);
             }
-            TimeUnit.MILLISECONDS.sleep(20);
+            Thread.sleep(20);
         }
         throw new IOException(cluster.name() + ": no node stands by");
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Locale;
+import org.chancery.perf.Timing;
 
 /**
  * Runs unmeasured load until JIT compilation has mostly finished. This takes minutes for three nodes on two CPUs;
@@ -31,13 +32,13 @@ record JitWarmUp(int seconds, Duration maxDuration, PrintStream out) {
             long from = System.nanoTime();
             block = workload.run(system, seconds, new ThroughputStats());
             transitions += block.total();
-            compiling = (compilationSeconds(system) - before) / ((System.nanoTime() - from) / 1e9);
+            compiling = (compilationSeconds(system) - before) / Timing.secondsSince(from);
         } while (compiling > MAX_COMPILING_SHARE && System.nanoTime() - start < maxDuration.toNanos());
         out.printf(
                 Locale.ROOT,
                 "  %s was warmed up for %.0f s; at last %.1f transitions/s, and compilers at work %.0f %% of the time%n",
                 system.name(),
-                (System.nanoTime() - start) / 1e9,
+                Timing.secondsSince(start),
                 block.perSecond(),
                 100 * compiling);
         return transitions;

@@ -1,5 +1,7 @@
 package org.chancery.perf.cluster;
 
+import static java.lang.Integer.parseInt;
+
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -18,7 +20,6 @@ import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.faults.BenchNodeServer;
 import org.chancery.perf.faults.CrashTestNode;
-import org.chancery.perf.faults.MultiProcessCluster;
 import org.chancery.perf.faults.NodeResponse;
 import org.chancery.perf.faults.UnixSocketRpc;
 import org.chancery.perf.gate.EngineVariant;
@@ -28,9 +29,9 @@ import org.chancery.perf.gate.RegistrationWorkload;
  * An engine process under load: a cluster node or standalone Operaton. Clients send space-separated requests over a
  * {@link UnixSocketRpc}, one action at a time; see {@link #execute}.
  *
- * @param itself handles requests about the node itself
+ * @param nodeRequests handles requests about the node itself
  */
-public record LoadTestNode(RegistrationWorkload load, Function<String[], String> itself) {
+public record LoadTestNode(RegistrationWorkload load, Function<String[], String> nodeRequests) {
 
     private static final Duration APPEND_TIMEOUT = Duration.ofSeconds(4);
 
@@ -51,7 +52,7 @@ public record LoadTestNode(RegistrationWorkload load, Function<String[], String>
         EngineConfig config =
                 EngineVariant.config(CrashTestNode.database(directory)).withDataDirectory(directory.resolve("engine"));
         BenchNodeServer node = new BenchNodeServer(
-                new LedgerNodeConfig(MultiProcessCluster.ORIGIN, directory, List.of(), APPEND_TIMEOUT, 0),
+                BenchNodeServer.ledgerConfig(directory),
                 SyntheticDivisions.extendConfig(Integer.getInteger(SyntheticDivisions.COUNT_PROPERTY, 1), config));
         Engine engine = node.engine();
         ReplayTimer replay = new ReplayTimer(engine, directory.resolve("replayed"));
@@ -92,9 +93,9 @@ public record LoadTestNode(RegistrationWorkload load, Function<String[], String>
 
     private NodeResponse handle(String[] request) {
         try {
-            return new NodeResponse(NodeResponse.Kind.TOLD, execute(request));
+            return NodeResponse.success(execute(request));
         } catch (RuntimeException e) {
-            return new NodeResponse(NodeResponse.Kind.REFUSED, e.toString());
+            return new NodeResponse(NodeResponse.Kind.REJECTED, e.toString());
         }
     }
 
@@ -120,11 +121,7 @@ public record LoadTestNode(RegistrationWorkload load, Function<String[], String>
             }
             case "compiled" ->
                 Long.toString(ManagementFactory.getCompilationMXBean().getTotalCompilationTime());
-            default -> itself.apply(request);
+            default -> nodeRequests.apply(request);
         };
-    }
-
-    private static int parseInt(String token) {
-        return Integer.parseInt(token);
     }
 }

@@ -1,7 +1,5 @@
 package org.chancery.perf.cluster;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
@@ -13,7 +11,8 @@ import org.chancery.engine.recovery.GenesisInitializer;
 import org.chancery.engine.recovery.NodeDatabase;
 import org.chancery.engine.recovery.RecoveryCoordinator;
 import org.chancery.engine.recovery.SchemaInstaller;
-import org.chancery.perf.faults.ChildJvms;
+import org.chancery.ledger.raft.storage.DataFiles;
+import org.chancery.perf.Timing;
 
 /**
  * Times a database rebuild from the ledger alone, as on a new node or after a loss. It builds a second database inside
@@ -46,18 +45,10 @@ record ReplayTimer(Engine standby, Path directory) {
         try (RecoveryCoordinator recovery = new RecoveryCoordinator(ready.gate(), standby.ledger(), ready.database())) {
             recovery.start();
             recovery.awaitServing(TIMEOUT_MILLIS);
-            return Optional.of((System.nanoTime() - start) / 1e9);
+            return Optional.of(Timing.secondsSince(start));
         } finally {
             NodeDatabase.close(ready.database());
-            delete();
-        }
-    }
-
-    private void delete() {
-        try {
-            ChildJvms.deleteRecursively(directory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            DataFiles.deleteRecursively(directory);
         }
     }
 }

@@ -5,16 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -22,7 +16,9 @@ import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.perf.BenchArguments;
 import org.chancery.perf.MachineInfo;
+import org.chancery.perf.ParallelTasks;
 import org.chancery.perf.SampleSummary;
+import org.chancery.perf.Timing;
 import org.chancery.perf.faults.ChildJvms;
 import org.chancery.perf.faults.FailoverBench;
 import org.chancery.perf.faults.FaultTestNode;
@@ -120,19 +116,14 @@ public final class RestartBench {
         return Files.readString(file);
     }
 
-    private void fill() throws IOException, InterruptedException, ExecutionException {
+    private void fill() throws IOException, InterruptedException {
         long start = System.nanoTime();
-        try (ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {
-            for (int open = openCases(cluster.awaitLeader(ShardRegistry.MAIN)); open < cases; ) {
-                int leader = cluster.awaitLeader(ShardRegistry.MAIN);
-                Callable<String> submission = () -> submit(leader);
-                for (Future<String> submitted :
-                        clients.invokeAll(Collections.nCopies(Math.min(BATCH, cases - open), submission))) {
-                    submitted.get();
-                    open++;
-                }
-                System.out.printf(Locale.ROOT, "%d open cases after %.0f s%n", open, secondsSince(start));
-            }
+        for (int open = openCases(cluster.awaitLeader(ShardRegistry.MAIN)); open < cases; ) {
+            int leader = cluster.awaitLeader(ShardRegistry.MAIN);
+            int batch = Math.min(BATCH, cases - open);
+            ParallelTasks.run(CLIENTS, batch, any -> submit(leader));
+            open += batch;
+            System.out.printf("%d open cases after %.0f s%n", open, Timing.secondsSince(start));
         }
     }
 
@@ -181,13 +172,10 @@ public final class RestartBench {
     private double timeUntilDetected(int node, int change, String rows) throws IOException, InterruptedException {
         cluster.sendWithRetry(node, "tamper " + change);
         long start = System.nanoTime();
-        while (!cluster.sendWithRetry(node, "differing").equals(rows)) {
-            if (System.nanoTime() - start > BenchTarget.TIMEOUT.toNanos()) {
-                throw new IOException(MultiProcessCluster.name(node) + " does not say that " + rows + " rows differ");
-            }
-            TimeUnit.MILLISECONDS.sleep(250);
-        }
-        return secondsSince(start);
+        Timing.Condition reported =
+                () -> cluster.sendWithRetry(node, "differing").equals(rows);
+        Timing.await("a report of " + rows + " differing rows", BenchTarget.TIMEOUT, 250, reported);
+        return Timing.secondsSince(start);
     }
 
     private void measure(ApplicationNodeLauncher application, int rounds) throws IOException, InterruptedException {
@@ -212,7 +200,7 @@ public final class RestartBench {
 
     /** Generates load, because a node killed under load has more to recover than an idle one. */
     private void submitMore(int leader) throws IOException, InterruptedException {
-        for (long start = System.nanoTime(); secondsSince(start) < LOAD_SECONDS; ) {
+        for (long start = System.nanoTime(); Timing.secondsSince(start) < LOAD_SECONDS; ) {
             submit(leader);
         }
     }
@@ -228,7 +216,7 @@ public final class RestartBench {
             throw new IOException(
                     MultiProcessCluster.name(node) + " shows " + openCases(node) + " open cases of " + cases);
         }
-        return secondsSince(start);
+        return Timing.secondsSince(start);
     }
 
     private void awaitAgreement() throws IOException, InterruptedException {
@@ -248,9 +236,5 @@ public final class RestartBench {
 
     private static int nextNode(int node) {
         return (node + 1) % MultiProcessCluster.NODES;
-    }
-
-    private static double secondsSince(long nanos) {
-        return (System.nanoTime() - nanos) / 1e9;
     }
 }

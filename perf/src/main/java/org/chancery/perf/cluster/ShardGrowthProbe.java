@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
+import org.chancery.perf.Timing;
 import org.chancery.perf.faults.MultiProcessCluster;
 
 /** Adds shards under load, and reports a node's idle memory use at each shard count. */
@@ -71,7 +72,7 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
                 throw new IOException(number + " was not filed in the shard s" + shard + "; nothing would be measured");
             }
         }
-        return (System.nanoTime() - start) / 1e9;
+        return Timing.secondsSince(start);
     }
 
     private Memory measureMemory() throws IOException {

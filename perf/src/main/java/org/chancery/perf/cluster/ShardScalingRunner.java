@@ -20,14 +20,14 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
      * @param busyPercent the machine's CPU utilisation in each block
      * @param netCpuMillis the CPU milliseconds per transition, minus the inactive shards' share of the idle load
      */
-    private record Row(int shards, ThroughputStats stats, double[] busyPercent, double[] netCpuMillis) {}
+    private record Row(int shards, ThroughputStats stats, List<Double> busyPercent, List<Double> netCpuMillis) {}
 
     /** @param clients maps the number of shards to the total number of clients */
     void compare(List<Integer> counts, IntFunction<Integer> clients) throws IOException, InterruptedException {
         double idleCpu = measureIdleCpu();
         out.printf(Locale.ROOT, "  at rest the nodes take %.0f %% of one processor%n", 100 * idleCpu);
         List<Row> rows = counts.stream()
-                .map(count -> new Row(count, new ThroughputStats(), new double[rounds], new double[rounds]))
+                .map(count -> new Row(count, new ThroughputStats(), new ArrayList<>(), new ArrayList<>()))
                 .toList();
         for (int round = 0; round < rounds; round++) {
             out.printf(
@@ -37,7 +37,7 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
                             .mapToObj(cluster::shardsLedBy)
                             .toList());
             for (Row row : round % 2 == 0 ? rows.reversed() : rows) {
-                runBlock(row, round, clients.apply(row.shards()), idleCpu);
+                runBlock(row, clients.apply(row.shards()), idleCpu);
             }
         }
         print(rows);
@@ -50,7 +50,7 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
         return (system.cpuSeconds() - before) / seconds;
     }
 
-    private void runBlock(Row row, int round, int clients, double idleCpu) throws IOException, InterruptedException {
+    private void runBlock(Row row, int clients, double idleCpu) throws IOException, InterruptedException {
         List<ClientWorkload.Assignment> assignments = new ArrayList<>();
         for (int client = 0; client < clients; client++) {
             int shard = client % row.shards();
@@ -63,8 +63,8 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
         double idleShare = 1 - (double) row.shards() / cluster.shards().size();
         double idleMillis = idleShare * idleCpu * (System.nanoTime() - start) / 1e6;
         row.stats().add(block);
-        row.busyPercent()[round] = SystemCpuTime.now().percentBusySince(before);
-        row.netCpuMillis()[round] = block.cpuMillis() - idleMillis / block.total();
+        row.busyPercent().add(SystemCpuTime.now().percentBusySince(before));
+        row.netCpuMillis().add(block.cpuMillis() - idleMillis / block.total());
     }
 
     private void print(List<Row> rows) {
@@ -90,9 +90,7 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
                     ClusterBenchResult.formatPercentiles(row.stats().latencies(ClientAction.CLAIM)),
                     row.stats().cpuMillis(),
                     SampleSummary.of(row.netCpuMillis()),
-                    SampleSummary.of(IntStream.range(0, rounds)
-                            .mapToDouble(round -> row.netCpuMillis()[round] / baseline.netCpuMillis()[round])
-                            .toArray()));
+                    SampleSummary.ofRatios(row.netCpuMillis(), baseline.netCpuMillis()));
         }
     }
 }

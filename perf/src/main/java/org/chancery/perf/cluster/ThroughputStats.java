@@ -49,7 +49,7 @@ final class ThroughputStats {
     }
 
     SampleSummary perSecond() {
-        return SampleSummary.of(blocks.stream().mapToDouble(Block::perSecond).toArray());
+        return SampleSummary.of(rates());
     }
 
     SampleSummary cpuMillis() {
@@ -58,10 +58,10 @@ final class ThroughputStats {
 
     /** Returns the ratio of this throughput to the other's, paired by round. */
     SampleSummary ratioTo(ThroughputStats other) {
-        double[] ratios = new double[blocks.size()];
-        for (int i = 0; i < ratios.length; i++) {
-            ratios[i] = blocks.get(i).perSecond() / other.blocks.get(i).perSecond();
-        }
-        return SampleSummary.of(ratios);
+        return SampleSummary.ofRatios(rates(), other.rates());
+    }
+
+    private List<Double> rates() {
+        return blocks.stream().map(Block::perSecond).toList();
     }
 }

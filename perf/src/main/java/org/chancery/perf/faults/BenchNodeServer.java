@@ -12,6 +12,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.node.ShardedEngine;
@@ -43,6 +44,19 @@ public final class BenchNodeServer {
         ledgerNode.ledger().witnesses().startChecking(engine::newConformanceChecker);
     }
 
+    /** Returns the ledger configuration of the node in this directory. */
+    public static LedgerNodeConfig ledgerConfig(Path directory) {
+        return new LedgerNodeConfig(MultiProcessCluster.ORIGIN, directory, List.of(), Duration.ofSeconds(4), 0);
+    }
+
+    /** Returns the id of a case's open task; an empty string if this node has none. */
+    String findTask(String caseNumber) {
+        return engine.tasks().inbox(CrashTestNode.CLERK, caseNumber).stream()
+                .map(UserTaskService.Task::id)
+                .findFirst()
+                .orElse("");
+    }
+
     public ShardedEngine engine() {
         return engine;
     }
@@ -65,7 +79,7 @@ public final class BenchNodeServer {
 
     private NodeResponse handle(String request, Function<String[], NodeResponse> handler) {
         if (stopping) {
-            return new NodeResponse(NodeResponse.Kind.REFUSED, "stopping");
+            return new NodeResponse(NodeResponse.Kind.REJECTED, "stopping");
         }
         NodeResponse response = handler.apply(request.split(" "));
         return stopping ? new NodeResponse(NodeResponse.Kind.UNKNOWN, "hung up") : response;

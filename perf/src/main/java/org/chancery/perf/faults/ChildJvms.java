@@ -1,17 +1,16 @@
 package org.chancery.perf.faults;
 
 import java.io.File;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.perf.ChildProcesses;
 
-/** Builds command lines for small, fast-starting child JVMs, and deletes their directories. */
+/** Builds command lines for small, fast-starting child JVMs. */
 public final class ChildJvms {
 
     /** Options for a short-lived JVM that shares the machine. */
@@ -29,7 +28,7 @@ public final class ChildJvms {
     public static List<String> command(Path directory, Class<?> main, List<String> jvmOptions, List<String> arguments) {
         String classPath = classPath();
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                ChildProcesses.jdkTool("java"),
                 "-Dlogback.configurationFile=org/chancery/perf/faults/victim-logback.xml",
                 "-Xlog:cds=off", // otherwise it logs every signed jar that it skips
                 "--enable-native-access=ALL-UNNAMED",
@@ -65,12 +64,7 @@ public final class ChildJvms {
      */
     public static String classPath() {
         String fullClassPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        String codeSource = ChildJvms.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .getPath();
-        if (!Files.isRegularFile(Path.of(codeSource))) {
+        if (!Files.isRegularFile(codeSource(ChildJvms.class))) {
             return fullClassPath;
         }
         return Stream.of(fullClassPath.split(File.pathSeparator))
@@ -83,11 +77,8 @@ public final class ChildJvms {
         return Stream.of(classPath.split(File.pathSeparator)).allMatch(entry -> Files.isRegularFile(Path.of(entry)));
     }
 
-    public static void deleteRecursively(Path data) throws IOException {
-        try (Stream<Path> files = Files.walk(data)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+    /** Returns the jar or directory from which a class was loaded. */
+    public static Path codeSource(Class<?> type) {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().getPath());
     }
 }

@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.perf.Timing;
 import org.chancery.perf.hosts.VirtualHosts;
 import org.chancery.testkit.Tool;
 
@@ -147,7 +147,7 @@ public final class ClusterFaultRunner {
         cluster.awaitReady(node);
         log(
                 "%s stopped in %.1f s, back after %.1f s",
-                message, (stopped - start) / 1e9, (System.nanoTime() - stopped) / 1e9);
+                message, (stopped - start) / 1e9, Timing.secondsSince(stopped));
         awaitProgressInEachShard(cluster, clients, clients.completionsByShard(), "after " + message + " was restarted");
     }
 
@@ -199,7 +199,7 @@ public final class ClusterFaultRunner {
         Map<String, Integer> beforeByShard = clients.completionsByShard();
         long injectedAt = System.nanoTime();
         fault.inject(cluster, node, severity);
-        TimeUnit.MILLISECONDS.sleep(millis);
+        Thread.sleep(millis);
         awaitProgressInEachShard(cluster, clients, beforeByShard, message);
         fault.heal(cluster, node);
         long healedAt = System.nanoTime();
@@ -210,14 +210,14 @@ public final class ClusterFaultRunner {
                 "%s for %.1f s, back after %.1f s, %d completions",
                 message,
                 (healedAt - injectedAt) / 1e9,
-                (System.nanoTime() - healedAt) / 1e9,
+                Timing.secondsSince(healedAt),
                 clients.completions() - before);
     }
 
     /** Waits for a completion in every shard, which must happen however long one of the three nodes is down. */
     private void awaitProgressInEachShard(
             MultiProcessCluster cluster, FaultTestWorkload clients, Map<String, Integer> before, String meanwhile)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         for (String shard : cluster.shards()) {
             await(
                     clients,
@@ -226,14 +226,10 @@ public final class ClusterFaultRunner {
         }
     }
 
-    private void await(FaultTestWorkload clients, BooleanSupplier done, String meanwhile) throws InterruptedException {
-        long deadline = System.nanoTime() + STALL_TIMEOUT.toNanos();
-        while (!done.getAsBoolean() && clients.failure().isEmpty()) {
-            if (System.nanoTime() > deadline) {
-                violations.add("nobody could complete anything for " + STALL_TIMEOUT.toSeconds() + " s, " + meanwhile);
-                return;
-            }
-            TimeUnit.MILLISECONDS.sleep(10);
+    private void await(FaultTestWorkload clients, BooleanSupplier done, String meanwhile) throws IOException, InterruptedException {
+        Timing.Condition over = () -> done.getAsBoolean() || !clients.failure().isEmpty();
+        if (!Timing.poll(STALL_TIMEOUT, 10, over)) {
+            violations.add("no task was completed for " + STALL_TIMEOUT.toSeconds() + " s, " + meanwhile);
         }
     }
 }

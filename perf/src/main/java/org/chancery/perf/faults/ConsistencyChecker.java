@@ -1,9 +1,6 @@
 package org.chancery.perf.faults;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +12,7 @@ import java.util.stream.Collectors;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
@@ -26,8 +24,6 @@ final class ConsistencyChecker {
 
     /** The division of every second case, and the name of its shard if there is one. */
     static final String EAST = "east";
-
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PAGE_SIZE = 500;
     private static final long SETTLE_TIMEOUT_SECONDS = 60;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -150,7 +146,7 @@ final class ConsistencyChecker {
         long size = ledger.head().size();
         for (long from = 0; from < size; from += PAGE_SIZE) {
             for (Leaf leaf : ledger.leaves(from, Math.min(size, from + PAGE_SIZE))) {
-                JsonNode record = parse(leaf);
+                JsonNode record = JsonCodec.parseRecord(leaf);
                 record.path("transitions").forEach(step -> {
                     if (END_TRANSITIONS.contains(step.path("type").asText())
                             && step.path("element").asText().equals(element)) {
@@ -160,14 +156,6 @@ final class ConsistencyChecker {
                     }
                 });
             }
-        }
-    }
-
-    private static JsonNode parse(Leaf leaf) {
-        try {
-            return JSON.readTree(leaf.publicPart());
-        } catch (IOException e) {
-            throw new UncheckedIOException("leaf " + leaf.index(), e);
         }
     }
 

@@ -14,6 +14,9 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.engine.gate.CommitFailpoints.Step;
+import org.chancery.ledger.raft.storage.DataFiles;
+import org.chancery.perf.ChildProcesses;
+import org.chancery.perf.Timing;
 
 /**
  * Runs seeded rounds that kill a node at a commit gate step and restart it. Each start verifies the state left by the
@@ -60,10 +63,10 @@ public final class CrashRecoveryRunner {
             boolean last = round == rounds - 1 || (round + 1) % ROUNDS_PER_DIRECTORY == 0;
             if (last && violations.isEmpty()) {
                 violations.addAll(verify(data, round));
-                ChildJvms.deleteRecursively(data);
+                DataFiles.deleteRecursively(data);
             }
         }
-        double seconds = (System.nanoTime() - start) / 1e9;
+        double seconds = Timing.secondsSince(start);
         out.printf(
                 Locale.ROOT,
                 "%d rounds, %s, %.0f s (%.1f s a round), %d faults%n",
@@ -94,7 +97,7 @@ public final class CrashRecoveryRunner {
             return List.of();
         }
         return List.of("round " + round + " at " + step + "/" + occurrence + " ended with status " + status + ": "
-                + outputTail(data, round));
+                + ChildProcesses.tail(outputFile(data, round)));
     }
 
     private List<String> verify(Path data, int round) throws IOException, InterruptedException {
@@ -102,19 +105,17 @@ public final class CrashRecoveryRunner {
         return status == 0
                 ? List.of()
                 : List.of("reckoning up after round " + round + " ended with status " + status + ": "
-                        + outputTail(data, round));
+                        + ChildProcesses.tail(outputFile(data, round)));
     }
 
     private int runNode(Path data, int round, List<String> arguments) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of(data.toString()));
         all.addAll(arguments);
         List<String> command = ChildJvms.command(directory, CrashTestNode.class, all);
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(outputFile(data, round).toFile());
+        ProcessBuilder builder = new ProcessBuilder(command);
         server.ifPresent(
                 postgres -> builder.environment().put(CrashTestNode.DATABASE_ENV, postgres.url(databaseName(data))));
-        Process process = builder.start();
+        Process process = ChildProcesses.start(builder, outputFile(data, round));
         if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly().waitFor();
             return -1;
@@ -129,10 +130,5 @@ public final class CrashRecoveryRunner {
 
     private static Path outputFile(Path data, int round) {
         return data.resolveSibling(data.getFileName() + "-round-" + round + ".out");
-    }
-
-    private static String outputTail(Path data, int round) throws IOException {
-        List<String> lines = Files.readAllLines(outputFile(data, round));
-        return String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));
     }
 }

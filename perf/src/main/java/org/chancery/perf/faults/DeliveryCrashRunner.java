@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.chancery.engine.gate.CommitFailpoints.Step;
 
@@ -143,13 +142,13 @@ final class DeliveryCrashRunner {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         for (int attempt = 0; !deadNodes().containsAll(nodes); attempt++) {
             NodeResponse response = send(nodes.get(attempt % nodes.size()), request);
-            if (response.kind() == NodeResponse.Kind.TOLD && !response.text().isEmpty()) {
+            if (response.isSuccess() && !response.text().isEmpty()) {
                 return Optional.of(response.text());
             }
             if (System.nanoTime() > deadline) {
                 throw new IOException(request + " is still answered with '" + response + "'; see " + directory);
             }
-            TimeUnit.MILLISECONDS.sleep(100);
+            Thread.sleep(100);
         }
         return Optional.empty();
     }

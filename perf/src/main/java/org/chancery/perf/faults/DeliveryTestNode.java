@@ -2,13 +2,10 @@ package org.chancery.perf.faults;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.UserTaskService;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.LedgerNodeConfig;
 
 /** A cluster node whose cases send messages, and which crashes at an armed {@link DeliveryCrashPoint}. */
 public record DeliveryTestNode(BenchNodeServer node) {
@@ -20,7 +17,7 @@ public record DeliveryTestNode(BenchNodeServer node) {
     public static void main(String[] args) throws Exception {
         Path directory = Path.of(args[0]);
         BenchNodeServer node = new BenchNodeServer(
-                new LedgerNodeConfig(MultiProcessCluster.ORIGIN, directory, List.of(), Duration.ofSeconds(4), 0),
+                BenchNodeServer.ledgerConfig(directory),
                 CrashTestNode.config(directory, "delivery.bpmn", false),
                 (step, record) -> DeliveryCrashPoint.ALL.forEach(
                         crashPoint -> crashPoint.crashIfReached(directory.getParent(), step, record)));
@@ -30,7 +27,7 @@ public record DeliveryTestNode(BenchNodeServer node) {
     /** Handles a request. All requests are idempotent, so errors need not be distinguished. */
     private NodeResponse handle(String[] request) {
         try {
-            return new NodeResponse(NodeResponse.Kind.TOLD, execute(request));
+            return NodeResponse.success(execute(request));
         } catch (EngineException | LedgerException e) {
             return new NodeResponse(NodeResponse.Kind.UNKNOWN, e.toString());
         }
@@ -39,11 +36,7 @@ public record DeliveryTestNode(BenchNodeServer node) {
     private String execute(String[] request) {
         return switch (request[0]) {
             case "apply" -> submit(request[1], request[2]);
-            case "task" ->
-                node.engine().tasks().inbox(CrashTestNode.CLERK, request[1]).stream()
-                        .map(UserTaskService.Task::id)
-                        .findFirst()
-                        .orElse("");
+            case "task" -> node.findTask(request[1]);
             case "complete" -> complete(request[1]);
             case "over" -> checker(request).isComplete() ? OK : "";
             case "record" -> new String(checker(request).record(request[3]), StandardCharsets.UTF_8);

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.perf.SampleSummary;
+import org.chancery.perf.Timing;
 
 /**
  * {@code ./chancery bench failover [kills]}: repeatedly kills the leader of three processes under load, and measures
@@ -40,8 +40,7 @@ public final class FailoverBench {
             clients.close();
             violations = new PostRunVerifier(cluster, clients, directory.resolve("notebook")).verify();
         }
-        SampleSummary summary = SampleSummary.of(
-                seconds.stream().mapToDouble(Double::doubleValue).toArray());
+        SampleSummary summary = SampleSummary.of(seconds);
         System.out.printf(
                 Locale.ROOT,
                 "from a leader's kill to the next acknowledged completion: median %.1f s, worst %.1f s of %d%n",
@@ -58,7 +57,7 @@ public final class FailoverBench {
         List<Double> seconds = new ArrayList<>();
         for (int kill = 0; kill < kills; kill++) {
             cluster.awaitAllReady();
-            TimeUnit.MILLISECONDS.sleep(SETTLE_TIME.toMillis());
+            Thread.sleep(SETTLE_TIME.toMillis());
             int leader = cluster.awaitLeader(ShardRegistry.MAIN);
             int node = (leader + 1 + kill % (MultiProcessCluster.NODES - 1)) % MultiProcessCluster.NODES;
             callLog.recordRequested(String.valueOf(kill));
@@ -80,6 +79,6 @@ public final class FailoverBench {
         long killedAt = System.nanoTime();
         cluster.kill(leader);
         cluster.execute(node, "finish " + task);
-        return (System.nanoTime() - killedAt) / 1e9;
+        return Timing.secondsSince(killedAt);
     }
 }

@@ -8,10 +8,8 @@ import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.DiskSpace;
-import org.chancery.ledger.LedgerNodeConfig;
 
 /**
  * A cluster node, without Spring, into which faults are injected from outside. Each case has one user task and two
@@ -45,7 +43,7 @@ public final class FaultTestNode {
     public static void main(String[] args) throws Exception {
         Path directory = Path.of(args[0]);
         BenchNodeServer node = new BenchNodeServer(
-                new LedgerNodeConfig(MultiProcessCluster.ORIGIN, directory, List.of(), Duration.ofSeconds(4), 0)
+                BenchNodeServer.ledgerConfig(directory)
                         .withDiskSpace(DiskSpace.of(directory, MIN_FREE_BYTES)),
                 CrashTestNode.config(directory, MODEL, true).withDataDirectory(directory.resolve("engine")));
         node.serve(Path.of(args[1]), new FaultTestNode(node)::handle);
@@ -53,22 +51,19 @@ public final class FaultTestNode {
 
     private NodeResponse handle(String[] request) {
         try {
-            return new NodeResponse(NodeResponse.Kind.TOLD, execute(request));
+            return NodeResponse.success(execute(request));
         } catch (EngineException.UnknownOutcome e) {
             return new NodeResponse(NodeResponse.Kind.UNKNOWN, e.toString());
         } catch (EngineException.AlreadyDone e) {
-            return new NodeResponse(
-                    NodeResponse.Kind.TOLD,
-                    (e.code().equals("task.done") ? "done " : "held ")
+            return NodeResponse.success((e.code().equals("task.done") ? "done " : "held ")
                             + e.details().get("by"));
         } catch (EngineException.NotCurrent
                 | EngineException.NoQuorum
                 | EngineException.DiskFull
                 | EngineException.Failed e) {
-            return new NodeResponse(NodeResponse.Kind.REFUSED, e.toString());
+            return new NodeResponse(NodeResponse.Kind.REJECTED, e.toString());
         } catch (EngineException e) {
-            return new NodeResponse(
-                    NodeResponse.Kind.TOLD, e.toString()); // unexpected: no valid history has this response
+            return NodeResponse.success(e.toString()); // unexpected: no valid history has this response
         }
     }
 
@@ -76,11 +71,7 @@ public final class FaultTestNode {
         return switch (request[0]) {
             case "apply" ->
                 engine.cases().start(CrashTestNode.APPLICANT, "round", ConsistencyChecker.form(request[1]), request[1]);
-            case "task" ->
-                engine.tasks().inbox(CrashTestNode.CLERK, request[1]).stream()
-                        .map(UserTaskService.Task::id)
-                        .findFirst()
-                        .orElse("");
+            case "task" -> node.findTask(request[1]);
             case "claim" -> runAndConfirm(() -> engine.tasks().claim(clerk(request[2]), request[1]));
             case "release" -> runAndConfirm(() -> engine.tasks().release(clerk(request[2]), request[1]));
             case "complete" ->

@@ -97,7 +97,7 @@ final class FaultTestWorkload implements AutoCloseable {
                     } else {
                         performRandomAction(candidates[random.nextInt(candidates.length)]);
                     }
-                    TimeUnit.MILLISECONDS.sleep(random.nextInt(maxThinkMillis));
+                    Thread.sleep(random.nextInt(maxThinkMillis));
                 }
             } catch (IOException | InterruptedException | RuntimeException e) {
                 failure = name + " gave up: " + e;
@@ -144,7 +144,7 @@ final class FaultTestWorkload implements AutoCloseable {
         private NodeResponse sendAndRecord(ContendedCase sharedCase, Call call, String request) {
             long called = System.nanoTime();
             NodeResponse response = send(request);
-            if (response.kind() == NodeResponse.Kind.TOLD) {
+            if (response.isSuccess()) {
                 sharedCase.add(
                         new HistoryOperation<>(name, call, Optional.of(response.text()), called, System.nanoTime()));
             }
@@ -160,11 +160,11 @@ final class FaultTestWorkload implements AutoCloseable {
             try {
                 response = cluster.send(node, request, RESPONSE_TIMEOUT);
             } catch (ConnectException dead) {
-                response = new NodeResponse(NodeResponse.Kind.REFUSED, "dead");
+                response = new NodeResponse(NodeResponse.Kind.REJECTED, "dead");
             } catch (IOException e) {
                 response = new NodeResponse(NodeResponse.Kind.UNKNOWN, "silent");
             }
-            if (response.kind() != NodeResponse.Kind.TOLD) {
+            if (!response.isSuccess()) {
                 node = (node + 1) % MultiProcessCluster.NODES;
                 errorCounts.merge(response.text().replaceAll(".*\\$|:.*", ""), 1, Integer::sum);
             }
@@ -179,7 +179,7 @@ final class FaultTestWorkload implements AutoCloseable {
             if (response.isPresent()) {
                 return response.get();
             }
-            TimeUnit.MILLISECONDS.sleep(20);
+            Thread.sleep(20);
         }
         throw new IOException("nothing could be filed for " + RETRY_TIMEOUT_SECONDS + " s");
     }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
+import org.chancery.perf.ChildProcesses;
 import org.chancery.perf.hosts.VirtualHosts;
 import org.chancery.perf.hosts.VirtualNetwork;
 
@@ -115,7 +116,7 @@ public final class MultiProcessCluster implements AutoCloseable {
 
     private void bootstrap() throws IOException {
         List<ClusterSetup.NodeSpec> members = new ArrayList<>();
-        List<Integer> ports = network.isPresent() ? Collections.nCopies(NODES, PORT) : freePorts();
+        List<Integer> ports = network.isPresent() ? Collections.nCopies(NODES, PORT) : freePorts(NODES);
         for (int node = 0; node < NODES; node++) {
             int host = node;
             members.add(new ClusterSetup.NodeSpec(
@@ -124,10 +125,10 @@ public final class MultiProcessCluster implements AutoCloseable {
         ClusterSetup.bootstrap(ORIGIN, members, SigningConfig.ED25519_ONLY);
     }
 
-    /** Returns a distinct port per node; the system may hand out a released port again. */
-    private static List<Integer> freePorts() throws IOException {
+    /** Returns distinct free ports; the system may hand out a released port again. */
+    public static List<Integer> freePorts(int count) throws IOException {
         Set<Integer> ports = new HashSet<>();
-        while (ports.size() < NODES) {
+        while (ports.size() < count) {
             ports.add(freePort());
         }
         return List.copyOf(ports);
@@ -172,14 +173,12 @@ public final class MultiProcessCluster implements AutoCloseable {
     }
 
     /** Starts a different program in place of a node. */
-    public void start(int node, List<String> command) throws IOException {
+    public Process start(int node, List<String> command) throws IOException {
         ProcessBuilder process = hosts.map(it -> it.process(node, command))
                 .or(() -> network.map(it -> it.process(node, command)))
                 .orElseGet(() -> new ProcessBuilder(command));
-        nodes[node] = process.redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        directory.resolve(name(node) + ".out").toFile()))
-                .start();
+        nodes[node] = ChildProcesses.start(process, output(node));
+        return nodes[node];
     }
 
     /** Sends SIGTERM and waits for the node to exit. */
@@ -231,13 +230,13 @@ public final class MultiProcessCluster implements AutoCloseable {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             NodeResponse response = send(node, request, TIMEOUT);
-            if (response.kind() == NodeResponse.Kind.TOLD && !response.text().isEmpty()) {
+            if (response.isSuccess() && !response.text().isEmpty()) {
                 return response.text();
             }
             if (System.nanoTime() > deadline) {
                 throw new IOException(request + " was not done: " + response);
             }
-            TimeUnit.MILLISECONDS.sleep(10);
+            Thread.sleep(10);
         }
     }
 
@@ -271,13 +270,13 @@ public final class MultiProcessCluster implements AutoCloseable {
             for (int node = 0; node < NODES; node++) {
                 responses.add(send(node, "state", TIMEOUT));
             }
-            if (responses.size() == 1 && responses.iterator().next().kind() == NodeResponse.Kind.TOLD) {
+            if (responses.size() == 1 && responses.iterator().next().isSuccess()) {
                 return Optional.empty();
             }
             if (System.nanoTime() > deadline) {
                 return Optional.of("the nodes do not agree on their ledgers and states: " + responses);
             }
-            TimeUnit.MILLISECONDS.sleep(200);
+            Thread.sleep(200);
         }
     }
 
@@ -303,7 +302,7 @@ public final class MultiProcessCluster implements AutoCloseable {
                     return node;
                 }
             }
-            TimeUnit.MILLISECONDS.sleep(50);
+            Thread.sleep(50);
         }
         throw new IOException("nobody leads " + shard + "; see the nodes' output in " + directory);
     }
@@ -326,15 +325,15 @@ public final class MultiProcessCluster implements AutoCloseable {
         while (!List.of("OPEN", "STANDBY").contains(role(node, shard))) {
             if (!nodes[node].isAlive() || System.nanoTime() > deadline) {
                 throw new IOException(name(node) + " did not come back; of " + shard + " it says '" + role(node, shard)
-                        + "', see its output in " + directory + ":\n" + outputTail(node));
+                        + "', see its output in " + directory + ":\n" + ChildProcesses.tail(output(node)));
             }
-            TimeUnit.MILLISECONDS.sleep(50);
+            Thread.sleep(50);
         }
     }
 
-    private String outputTail(int node) throws IOException {
-        List<String> lines = Files.readAllLines(directory.resolve(name(node) + ".out"));
-        return String.join("\n", lines.subList(Math.max(0, lines.size() - 20), lines.size()));
+    /** Returns the file with a node's output. */
+    public Path output(int node) {
+        return directory.resolve(name(node) + ".out");
     }
 
     /** Kills all nodes, keeping their directories. */

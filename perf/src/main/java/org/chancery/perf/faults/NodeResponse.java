@@ -6,9 +6,10 @@ import java.util.Locale;
 public record NodeResponse(Kind kind, String text) {
 
     public enum Kind {
-        TOLD,
+        /** The text is the result. */
+        SUCCESS,
         /** Nothing was changed. */
-        REFUSED,
+        REJECTED,
         /** The request may have taken effect. */
         UNKNOWN
     }
@@ -16,6 +17,14 @@ public record NodeResponse(Kind kind, String text) {
     public static NodeResponse parse(String line) {
         String[] parts = line.split(" ", 2);
         return new NodeResponse(Kind.valueOf(parts[0].toUpperCase(Locale.ROOT)), parts[1]);
+    }
+
+    public static NodeResponse success(String text) {
+        return new NodeResponse(Kind.SUCCESS, text);
+    }
+
+    public boolean isSuccess() {
+        return kind == Kind.SUCCESS;
     }
 
     @Override

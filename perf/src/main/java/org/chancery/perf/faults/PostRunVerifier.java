@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import org.chancery.perf.Timing;
 
 /** Checks the invariants after all faults have been healed and the clients have stopped. */
 final class PostRunVerifier {
@@ -44,20 +44,15 @@ final class PostRunVerifier {
 
     /** Waits for due jobs before the clocks advance, which would expire a leaked lock and hide it. */
     private void awaitDueJobs() throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + DUE_JOBS_TIMEOUT.toNanos();
-        while (!cluster.sendWithRetry(0, "due").equals("0")) {
-            if (System.nanoTime() > deadline) {
-                violations.add("jobs that are due were not run for " + DUE_JOBS_TIMEOUT.toSeconds() + " s");
-                return;
-            }
-            TimeUnit.MILLISECONDS.sleep(100);
+        if (!Timing.poll(DUE_JOBS_TIMEOUT, 100, () -> "0".equals(cluster.sendWithRetry(0, "due")))) {
+            violations.add("due jobs were not run for " + DUE_JOBS_TIMEOUT.toSeconds() + " s");
         }
     }
 
     /** Checks a node's databases against its ledgers, and both against the responses that clients received. */
     private void checkConsistency(int node) throws IOException {
         NodeResponse response = cluster.send(node, (node == 0 ? "reckon " : "reckon-again ") + callLog, CHECK_TIMEOUT);
-        if (response.kind() != NodeResponse.Kind.TOLD || !response.text().isBlank()) {
+        if (!response.isSuccess() || !response.text().isBlank()) {
             violations.add(MultiProcessCluster.name(node) + ": " + response.text());
         }
     }

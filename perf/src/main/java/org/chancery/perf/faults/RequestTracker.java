@@ -25,7 +25,7 @@ final class RequestTracker {
         Optional<String> result;
         do {
             result = Optional.of(attempt.get())
-                    .filter(response -> response.kind() == NodeResponse.Kind.TOLD)
+                    .filter(NodeResponse::isSuccess)
                     .map(NodeResponse::text);
             attemptCount++;
         } while (result.isEmpty() && attemptCount < maxAttempts);

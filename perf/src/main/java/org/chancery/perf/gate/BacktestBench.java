@@ -7,14 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.chancery.engine.Actor;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.CaseService;
@@ -26,6 +19,8 @@ import org.chancery.engine.ModelRevisionRef;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.MachineInfo;
+import org.chancery.perf.ParallelTasks;
+import org.chancery.perf.Timing;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 
 /**
@@ -53,7 +48,7 @@ public final class BacktestBench {
             List<String> numbers = createCases(new RegistrationWorkload(engine.cases(), engine.tasks()), cases);
             System.out.printf(
                     "%d cases of %d records each made in %.0f s%n",
-                    cases, RegistrationWorkload.TRANSACTIONS, secondsSince(start));
+                    cases, RegistrationWorkload.TRANSACTIONS, Timing.secondsSince(start));
             ModelFiles active = engine.service(DraftService.class)
                     .files(ANALYST, new ModelRevisionRef.DeployedVersion(BusinessRegistrationBundle.KEY, 1));
             ModelFiles stricter = active.with(Map.of(
@@ -68,27 +63,14 @@ public final class BacktestBench {
 
     /** @return the numbers of the cases */
     private static List<String> createCases(RegistrationWorkload load, int cases) throws Exception {
-        AtomicInteger serials = new AtomicInteger();
-        Queue<String> numbers = new ConcurrentLinkedQueue<>();
-        List<Callable<Void>> clients = new ArrayList<>();
-        for (int i = 0; i < CLIENTS; i++) {
-            int client = i;
-            clients.add(() -> {
-                for (int serial = serials.incrementAndGet(); serial <= cases; serial = serials.incrementAndGet()) {
-                    numbers.add(createCase(load, client, serial));
-                    if (serial % 100 == 0) {
-                        System.out.printf("%d of %d cases made%n", serial, cases);
-                    }
-                }
-                return null;
-            });
-        }
-        try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
-            for (Future<Void> client : threads.invokeAll(clients)) {
-                client.get();
+        return ParallelTasks.run(CLIENTS, cases, index -> {
+            int serial = index + 1;
+            String number = createCase(load, index % CLIENTS, serial);
+            if (serial % 100 == 0) {
+                System.out.printf("%d of %d cases created%n", serial, cases);
             }
-        }
-        return List.copyOf(numbers);
+            return number;
+        });
     }
 
     /** Runs one case, skipping inbox queries because setup already takes far longer than the measurement. */
@@ -119,7 +101,7 @@ public final class BacktestBench {
                 "%d of %d past decisions re-run to the same result in %.1f s; findings: %s%n",
                 Collections.frequency(found, DecisionReevaluation.Finding.SAME),
                 found.size(),
-                secondsSince(start),
+                Timing.secondsSince(start),
                 Set.copyOf(found));
     }
 
@@ -132,13 +114,9 @@ public final class BacktestBench {
         while (backtests.get(ANALYST, id).state() == BacktestService.State.RUNNING) {
             Thread.sleep(10);
         }
-        double seconds = secondsSince(start);
+        double seconds = Timing.secondsSince(start);
         BacktestService.Summary found =
                 backtests.get(ANALYST, id).result().orElseThrow().summary();
         System.out.printf("%s: %.1f s, %.0f cases/s; %s%n", name, seconds, found.cases() / seconds, found);
-    }
-
-    private static double secondsSince(long nanos) {
-        return (System.nanoTime() - nanos) / 1e9;
     }
 }

@@ -1,20 +1,17 @@
 package org.chancery.perf.gate;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.SampleSummary;
 
 /**
@@ -69,12 +66,12 @@ public final class CommitGateBench {
                             Math.max(0, ledgerNode.ledger().head().size() - 5_000))
                     .print();
         } finally {
-            delete(directory);
+            DataFiles.deleteRecursively(directory);
         }
     }
 
     private void measure(List<EngineVariant> variants, CommitStepTimer times)
-            throws InterruptedException, ExecutionException {
+            throws InterruptedException {
         System.out.printf(
                 "%d clients, blocks of %d s, %d rounds after one for warming up; a case is %d transactions%n",
                 clients, seconds, rounds, RegistrationWorkload.TRANSACTIONS);
@@ -98,12 +95,8 @@ public final class CommitGateBench {
         }
         List<Double> gated = rates.get(variants.get(0));
         for (EngineVariant other : variants.subList(1, variants.size())) {
-            List<Double> others = rates.get(other);
-            double[] ratios = new double[rounds];
-            for (int i = 0; i < rounds; i++) {
-                ratios[i] = gated.get(i) / others.get(i);
-            }
-            System.out.printf("gated ÷ %s: median ratio %s%n", other.name(), SampleSummary.of(ratios));
+            SampleSummary ratios = SampleSummary.ofRatios(gated, rates.get(other));
+            System.out.printf("gated ÷ %s: median ratio %s%n", other.name(), ratios);
         }
         double meanRate =
                 gated.stream().mapToDouble(Double::doubleValue).average().orElse(0);
@@ -112,13 +105,5 @@ public final class CommitGateBench {
                 "a gated transaction takes %.2f ms for its client; of these %s%n",
                 1000.0 * clients / meanRate,
                 times.report());
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,6 +25,7 @@ import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.witness.ConformanceAttestor;
 import org.chancery.ledger.witness.Witness;
+import org.chancery.perf.Timing;
 
 /**
  * Measures the cost of checking a long conformant log from the start, the checker's memory use, and the cost of a
@@ -59,7 +59,7 @@ public final class ConformanceCostBench {
      * @param directory a directory for temporary data, which the caller deletes
      * @param entries the approximate number of entries to check
      */
-    public static void run(Path directory, long entries) throws IOException, InterruptedException, ExecutionException {
+    public static void run(Path directory, long entries) throws IOException, InterruptedException {
         try (LedgerNode ledgerNode = LedgerNode.start(
                         new LedgerNodeConfig(ORIGIN, directory.resolve("log"), List.of(0, 0, 0), APPEND_TIMEOUT, 0));
                 Engine engine = EngineVariant.startEngine(
@@ -145,7 +145,7 @@ public final class ConformanceCostBench {
                         () -> EngineNode.newConformanceChecker(
                                 hash -> engine.models().findByHash(hash)))) {
             attestor.attest(head, log);
-            double seconds = (System.nanoTime() - wall) / 1e9;
+            double seconds = Timing.secondsSince(wall);
             double busy = (cpuNanos() - start) / 1e9;
             long retained = usedHeap() - heap;
             long saveStart = System.nanoTime();

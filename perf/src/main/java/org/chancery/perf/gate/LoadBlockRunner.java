@@ -1,13 +1,9 @@
 package org.chancery.perf.gate;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.chancery.perf.ParallelTasks;
+import org.chancery.perf.Timing;
 
 /** Runs {@link RegistrationWorkload} in blocks with a fixed number of clients and a fixed duration. */
 final class LoadBlockRunner {
@@ -22,28 +18,17 @@ final class LoadBlockRunner {
     }
 
     /** @return engine transactions per second */
-    double run(EngineVariant variant) throws InterruptedException, ExecutionException {
+    double run(EngineVariant variant) throws InterruptedException {
         RegistrationWorkload load = new RegistrationWorkload(variant.cases(), variant.tasks());
         long start = System.nanoTime();
         long deadline = start + TimeUnit.SECONDS.toNanos(seconds);
-        try (ExecutorService pool = Executors.newFixedThreadPool(clients)) {
-            List<Future<Long>> running = new ArrayList<>();
-            for (int client = 0; client < clients; client++) {
-                int number = client;
-                running.add(pool.submit(() -> {
-                    long done = 0;
-                    while (System.nanoTime() < deadline) {
-                        load.runCase(number, serial.incrementAndGet());
-                        done++;
-                    }
-                    return done;
-                }));
+        long before = serial.get();
+        ParallelTasks.run(clients, clients, client -> {
+            while (System.nanoTime() < deadline) {
+                load.runCase(client, serial.incrementAndGet());
             }
-            long cases = 0;
-            for (Future<Long> client : running) {
-                cases += client.get();
-            }
-            return cases * RegistrationWorkload.TRANSACTIONS / ((System.nanoTime() - start) / 1e9);
-        }
+            return null;
+        });
+        return (serial.get() - before) * RegistrationWorkload.TRANSACTIONS / Timing.secondsSince(start);
     }
 }

@@ -1,15 +1,13 @@
 package org.chancery.perf.gate;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.storage.DataFiles;
 
 /** Runs a few business registration cases in sequence and reports the size of each kind of record. */
 public final class RecordSizeBench {
@@ -45,15 +43,7 @@ public final class RecordSizeBench {
                 Files.writeString(Path.of(arguments[1]), parts);
             }
         } finally {
-            delete(directory);
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+            DataFiles.deleteRecursively(directory);
         }
     }
 }

@@ -1,9 +1,6 @@
 package org.chancery.perf.gate;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,13 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
 /** Bytes per record, grouped by the record's first transition, or by its kind if it has none. */
 final class RecordSizeReport {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PAGE_SIZE = 500;
 
     /** Records unrelated to a case's progress. They are listed, but not counted as transitions. */
@@ -46,20 +42,16 @@ final class RecordSizeReport {
 
     private void add(Leaf leaf) {
         Size size = new Size(leaf.publicPart().length, leaf.privatePart().length);
-        try {
-            JsonNode json = JSON.readTree(leaf.publicPart());
-            String kind = json.path("kind").asText();
-            JsonNode first = firstElementTransition(json.path("transitions"));
-            boolean transition = !NON_CASE_KINDS.contains(kind);
-            String label =
-                    first.path("type").asText() + " " + first.path("element").asText();
-            sizes.computeIfAbsent(transition ? label.strip() : "(" + kind + ")", name -> new ArrayList<>())
-                    .add(size);
-            if (transition) {
-                transitions.add(size);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("leaf " + leaf.index(), e);
+        JsonNode json = JsonCodec.parseRecord(leaf);
+        String kind = json.path("kind").asText();
+        JsonNode first = firstElementTransition(json.path("transitions"));
+        boolean transition = !NON_CASE_KINDS.contains(kind);
+        String label =
+                first.path("type").asText() + " " + first.path("element").asText();
+        sizes.computeIfAbsent(transition ? label.strip() : "(" + kind + ")", name -> new ArrayList<>())
+                .add(size);
+        if (transition) {
+            transitions.add(size);
         }
     }
 

@@ -1,15 +1,15 @@
 package org.chancery.perf.gate;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.SampleSummary;
+import org.chancery.perf.Timing;
 
 /**
  * Measures witness overhead. The same load alternates between an engine whose log is cosigned and checked by two
@@ -19,7 +19,7 @@ public final class WitnessOverheadBench {
 
     private static final int CLIENTS = 8;
     private static final Duration APPEND_TIMEOUT = Duration.ofSeconds(30);
-    private static final long TIMEOUT_SECONDS = 600;
+    private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(10);
 
     private final int rounds;
     private final LoadBlockRunner blocks;
@@ -30,7 +30,7 @@ public final class WitnessOverheadBench {
     }
 
     /** @param directory a directory for temporary data, which the caller deletes */
-    public static void run(Path directory, int seconds, int rounds) throws InterruptedException, ExecutionException {
+    public static void run(Path directory, int seconds, int rounds) throws IOException, InterruptedException {
         System.out.printf(
                 "WITNESSES: %d clients, cases of %d transactions, blocks of %d s in turn, %d rounds after one for"
                         + " warming up%n",
@@ -53,7 +53,7 @@ public final class WitnessOverheadBench {
     }
 
     private void measure(EngineVariant on, EngineVariant off, Ledger witnessed)
-            throws InterruptedException, ExecutionException {
+            throws IOException, InterruptedException {
         double[] ratios = new double[rounds];
         double[] caughtUp = new double[rounds];
         double[] behind = new double[rounds];
@@ -107,15 +107,12 @@ public final class WitnessOverheadBench {
                 : sizes.stream().min(Long::compare).orElse(0L);
     }
 
-    private static double awaitChecked(Ledger ledger, long size) throws InterruptedException {
+    private static double awaitChecked(Ledger ledger, long size) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        while (checkedSize(ledger) < size) {
-            if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS)) {
-                throw new IllegalStateException(
-                        "the judges do not catch up: " + ledger.witnesses().status());
-            }
-            TimeUnit.MILLISECONDS.sleep(20);
+        if (!Timing.poll(CHECK_TIMEOUT, 20, () -> checkedSize(ledger) >= size)) {
+            throw new IOException(
+                    "the checkers did not catch up: " + ledger.witnesses().status());
         }
-        return (System.nanoTime() - start) / 1e9;
+        return Timing.secondsSince(start);
     }
 }

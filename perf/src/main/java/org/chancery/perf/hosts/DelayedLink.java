@@ -3,9 +3,10 @@ package org.chancery.perf.hosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import org.chancery.perf.ChildProcesses;
 
 /**
  * A link with added latency between a host and the bridge. Kernels without netem cannot delay packets, so they pass
@@ -13,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class DelayedLink implements AutoCloseable {
 
-    private static final long TIMEOUT_SECONDS = 5;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final String namespace;
     private final int host;
@@ -34,13 +35,7 @@ final class DelayedLink implements AutoCloseable {
         ip("link add d" + host + " type bridge");
         ip("link set d" + host + " up");
         tap = start(commandPrefix, log, "vde_switch", "--hub", "--tap", "a" + host, "--sock", socket.toString());
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        while (!Files.exists(socket.resolve("ctl"))) {
-            if (System.nanoTime() > end || !tap.isAlive()) {
-                throw new IOException("the switch that delays did not start; see " + log);
-            }
-            TimeUnit.MILLISECONDS.sleep(10);
-        }
+        ChildProcesses.awaitReady(tap, log, TIMEOUT, () -> Files.exists(socket.resolve("ctl")));
         filter =
                 start(commandPrefix, log, "wirefilter", "-v", socket + ":tap://b" + host, "-d", String.valueOf(millis));
         ip("link set a" + host + " master d" + host);
@@ -52,14 +47,11 @@ final class DelayedLink implements AutoCloseable {
     private static Process start(List<String> commandPrefix, Path log, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(commandPrefix);
         command.addAll(List.of(arguments));
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start();
+        return ChildProcesses.start(new ProcessBuilder(command), log);
     }
 
     private void ip(String arguments) throws IOException, InterruptedException {
-        ShellCommands.runLine("ip -n " + namespace + " " + arguments);
+        ChildProcesses.runLine("ip -n " + namespace + " " + arguments);
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.chancery.perf.ChildProcesses;
 
 /** A file-backed disk that can be filled or throttled. */
 public final class VirtualDisk implements AutoCloseable {
@@ -22,9 +23,9 @@ public final class VirtualDisk implements AutoCloseable {
         this.throttleGroup =
                 BLKIO_CGROUPS.resolve("chancery-" + ProcessHandle.current().pid() + "-" + mountPoint.getFileName());
         Files.createDirectories(mountPoint);
-        ShellCommands.run("truncate", "-s", megabytes + "m", image.toString());
-        ShellCommands.run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
-        ShellCommands.run("mount", "-o", "loop", image.toString(), mountPoint.toString());
+        ChildProcesses.run("truncate", "-s", megabytes + "m", image.toString());
+        ChildProcesses.run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
+        ChildProcesses.run("mount", "-o", "loop", image.toString(), mountPoint.toString());
     }
 
     /** Returns whether throttling is available, which requires the cgroup v1 blkio controller. */
@@ -35,7 +36,7 @@ public final class VirtualDisk implements AutoCloseable {
     /** Fills the disk completely. */
     public void fill() throws IOException, InterruptedException {
         long free = Files.getFileStore(mountPoint).getUsableSpace();
-        ShellCommands.run("fallocate", "-l", String.valueOf(free * 9 / 10), ballast.toString());
+        ChildProcesses.run("fallocate", "-l", String.valueOf(free * 9 / 10), ballast.toString());
         try (OutputStream rest = Files.newOutputStream(mountPoint.resolve("ballast-2"))) {
             while (true) {
                 rest.write(new byte[BLOCK]);
@@ -53,7 +54,7 @@ public final class VirtualDisk implements AutoCloseable {
     /** Limits a process's write operations per second on this disk. */
     public void throttle(long pid, int writesPerSecond) throws IOException, InterruptedException {
         Files.createDirectories(throttleGroup);
-        String device = ShellCommands.run("mountpoint", "-d", mountPoint.toString());
+        String device = ChildProcesses.run("mountpoint", "-d", mountPoint.toString());
         Files.writeString(throttleGroup.resolve("blkio.throttle.write_iops_device"), device + " " + writesPerSecond);
         Files.writeString(throttleGroup.resolve("cgroup.procs"), String.valueOf(pid));
     }
@@ -66,7 +67,7 @@ public final class VirtualDisk implements AutoCloseable {
     /** Unmounts the disk. All processes with open files on it must have exited. */
     @Override
     public void close() throws IOException, InterruptedException {
-        ShellCommands.run("umount", mountPoint.toString());
+        ChildProcesses.run("umount", mountPoint.toString());
         Files.deleteIfExists(throttleGroup);
     }
 }

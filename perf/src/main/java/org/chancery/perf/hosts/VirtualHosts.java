@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.chancery.perf.ChildProcesses;
 
 /** A set of hosts, each with a network, disk and clock that can fail independently. Hosts are numbered from 0. */
 public final class VirtualHosts implements AutoCloseable {
@@ -63,9 +64,9 @@ public final class VirtualHosts implements AutoCloseable {
         }
         String probe = "chprobe" + ProcessHandle.current().pid();
         try {
-            ShellCommands.runLine("ip netns add " + probe);
-            ShellCommands.runLine("ip netns delete " + probe);
-            ShellCommands.runLine("losetup -f");
+            ChildProcesses.runLine("ip netns add " + probe);
+            ChildProcesses.runLine("ip netns delete " + probe);
+            ChildProcesses.runLine("losetup -f");
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of("namespaces or disks in files cannot be made, which takes root: " + e.getMessage());

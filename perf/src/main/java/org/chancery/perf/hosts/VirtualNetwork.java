@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.chancery.perf.ChildProcesses;
 
 /**
  * An isolated network with one namespace per host, joined by a bridge in a further namespace. Hosts are numbered from
@@ -45,16 +46,16 @@ public final class VirtualNetwork implements AutoCloseable {
         this.directory = directory;
         try {
             createNamespace("s");
-            ShellCommands.runLine("ip -n " + name + "s link add br0 type bridge");
-            ShellCommands.runLine("ip -n " + name + "s link set br0 up");
+            ChildProcesses.runLine("ip -n " + name + "s link add br0 type bridge");
+            ChildProcesses.runLine("ip -n " + name + "s link set br0 up");
             for (int host = 0; host < hosts; host++) {
                 createNamespace("" + host);
-                ShellCommands.runLine("ip link add eth0 netns " + name + host + " type veth peer name h" + host
+                ChildProcesses.runLine("ip link add eth0 netns " + name + host + " type veth peer name h" + host
                         + " netns " + name + "s");
-                ShellCommands.runLine("ip -n " + name + "s link set h" + host + " master br0 up");
-                ShellCommands.runLine("ip -n " + name + host + " addr add " + address(host) + "/24 dev eth0");
-                ShellCommands.runLine("ip -n " + name + host + " link set eth0 up");
-                ShellCommands.runLine("ip -n " + name + host + " link set lo up");
+                ChildProcesses.runLine("ip -n " + name + "s link set h" + host + " master br0 up");
+                ChildProcesses.runLine("ip -n " + name + host + " addr add " + address(host) + "/24 dev eth0");
+                ChildProcesses.runLine("ip -n " + name + host + " link set eth0 up");
+                ChildProcesses.runLine("ip -n " + name + host + " link set lo up");
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             close();
@@ -63,7 +64,7 @@ public final class VirtualNetwork implements AutoCloseable {
     }
 
     private void createNamespace(String suffix) throws IOException, InterruptedException {
-        ShellCommands.runLine("ip netns add " + name + suffix);
+        ChildProcesses.runLine("ip netns add " + name + suffix);
         namespaces.add(name + suffix);
     }
 
@@ -110,7 +111,7 @@ public final class VirtualNetwork implements AutoCloseable {
     private void nft(int host, String rules) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(commandPrefix(host));
         command.addAll(List.of("nft", rules));
-        ShellCommands.run(command.toArray(String[]::new));
+        ChildProcesses.run(command.toArray(String[]::new));
     }
 
     /** Adds this latency to a host's traffic in each direction. */
@@ -130,7 +131,7 @@ public final class VirtualNetwork implements AutoCloseable {
     /** Kills all processes on the hosts. */
     void killProcesses() throws IOException, InterruptedException {
         for (String namespace : namespaces) {
-            List<ProcessHandle> all = ShellCommands.runLine("ip netns pids " + namespace)
+            List<ProcessHandle> all = ChildProcesses.runLine("ip netns pids " + namespace)
                     .lines()
                     .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
                     .toList();
@@ -151,7 +152,7 @@ public final class VirtualNetwork implements AutoCloseable {
             delay.close();
         }
         for (String namespace : namespaces) {
-            ShellCommands.runLine("ip netns delete " + namespace);
+            ChildProcesses.runLine("ip netns delete " + namespace);
         }
         namespaces.clear();
     }

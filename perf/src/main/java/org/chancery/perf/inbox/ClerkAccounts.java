@@ -1,6 +1,5 @@
 package org.chancery.perf.inbox;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
+import org.chancery.engine.json.JsonCodec;
 
 /** Writes the twenty clerks' accounts, as an operator would. They are valid only in demo mode. */
 final class ClerkAccounts {
@@ -45,7 +45,7 @@ final class ClerkAccounts {
                         "demo",
                         true))
                 .toList();
-        Files.write(data.resolve("accounts.json"), new ObjectMapper().writeValueAsBytes(accounts));
+        Files.writeString(data.resolve("accounts.json"), JsonCodec.write(accounts));
     }
 
     private static String hash() {

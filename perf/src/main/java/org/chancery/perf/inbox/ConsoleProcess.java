@@ -1,12 +1,6 @@
 package org.chancery.perf.inbox;
 
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.chancery.perf.ChildProcesses;
+import org.chancery.perf.cluster.ApplicationNodeLauncher;
 import org.chancery.perf.faults.MultiProcessCluster;
 
 /** Runs the application in a separate process. Its output goes to a file next to the data directory. */
@@ -36,25 +32,10 @@ final class ConsoleProcess implements AutoCloseable {
     /** @param jvmOptions the JVM options */
     ConsoleProcess(Path jar, Path data, List<String> jvmOptions) throws IOException {
         output = data.resolveSibling("application.output");
-        List<String> command = new ArrayList<>(List.of(jdkTool("java"), "--enable-native-access=ALL-UNNAMED"));
-        command.addAll(jvmOptions);
-        command.addAll(List.of(
-                "-Xmx" + HEAP_MEGABYTES + "m",
-                "-jar",
-                jar.toString(),
-                "run",
-                "--port=" + port,
-                "--data=" + data,
-                "--set=chancery.origin=" + InboxDataset.ORIGIN,
-                "--profile=demo"));
-        process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-    }
-
-    static String jdkTool(String name) {
-        return Path.of(System.getProperty("java.home"), "bin", name).toString();
+        List<String> options = new ArrayList<>(jvmOptions);
+        options.add("-Xmx" + HEAP_MEGABYTES + "m");
+        List<String> command = ApplicationNodeLauncher.command(jar, options, port, data, InboxDataset.ORIGIN);
+        process = ChildProcesses.start(new ProcessBuilder(command), output);
     }
 
     String baseUrl() {
@@ -63,31 +44,11 @@ final class ConsoleProcess implements AutoCloseable {
 
     /** Waits until the readiness probe succeeds. */
     void awaitReady() throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + STARTUP_TIMEOUT.toNanos();
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            while (!isReady(http)) {
-                if (!process.isAlive() || System.nanoTime() - deadline > 0) {
-                    throw new IOException("the application did not start:\n" + Files.readString(output));
-                }
-                TimeUnit.MILLISECONDS.sleep(100);
-            }
-        }
-    }
-
-    private boolean isReady(HttpClient http) throws InterruptedException {
-        HttpRequest readiness = HttpRequest.newBuilder(URI.create(baseUrl() + "/actuator/health/readiness"))
-                .timeout(STARTUP_TIMEOUT)
-                .build();
-        try {
-            return http.send(readiness, HttpResponse.BodyHandlers.discarding()).statusCode()
-                    == HttpURLConnection.HTTP_OK;
-        } catch (IOException notYet) {
-            return false;
-        }
+        ApplicationNodeLauncher.awaitReady(process, output, port, STARTUP_TIMEOUT);
     }
 
     /** Returns the heap in use after a full collection. */
-    long heapMegabytes() throws IOException {
+    long heapMegabytes() throws IOException, InterruptedException {
         jcmd("GC.run");
         return USED.matcher(jcmd("GC.heap_info").split("Metaspace")[0])
                         .results()
@@ -107,11 +68,8 @@ final class ConsoleProcess implements AutoCloseable {
         return process.info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
-    private String jcmd(String command) throws IOException {
-        Process jcmd = new ProcessBuilder(jdkTool("jcmd"), String.valueOf(process.pid()), command)
-                .redirectErrorStream(true)
-                .start();
-        return new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    private String jcmd(String command) throws IOException, InterruptedException {
+        return ChildProcesses.run(ChildProcesses.jdkTool("jcmd"), String.valueOf(process.pid()), command);
     }
 
     /** Shuts down cleanly, so that the next run finds an intact database. */

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.BenchArguments;
+import org.chancery.perf.ChildProcesses;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.cluster.ApplicationNodeLauncher;
 import org.chancery.perf.faults.ChildJvms;
@@ -49,7 +51,7 @@ public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
         new InboxBench(Path.of(System.getProperty(ApplicationNodeLauncher.JAR_PROPERTY)), List.of(), directory)
                 .measure(sizes.get(0), sizes.get(1), sizes.get(2), System.out::println);
         if (!keepDirectory) {
-            ChildJvms.deleteRecursively(directory);
+            DataFiles.deleteRecursively(directory);
         }
     }
 
@@ -60,12 +62,11 @@ public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
         Path report = directory.resolve("report");
         Path output = directory.resolve("gatling.output");
         Files.deleteIfExists(report);
+        Files.deleteIfExists(output);
         long start = System.nanoTime();
         try (ConsoleProcess console = new ConsoleProcess(jar, data, jvmOptions)) {
-            Process gatling = new ProcessBuilder(gatlingCommand(console, open, seconds, report))
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start();
+            List<String> command = gatlingCommand(console, open, seconds, report);
+            Process gatling = ChildProcesses.start(new ProcessBuilder(command), output);
             try {
                 console.awaitReady();
                 long ready = System.nanoTime();
@@ -98,7 +99,7 @@ public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
     /** Builds the Gatling command, with analytics off and few resources, since it shares the machine with the node. */
     private List<String> gatlingCommand(ConsoleProcess console, int open, int seconds, Path report) {
         return List.of(
-                ConsoleProcess.jdkTool("java"),
+                ChildProcesses.jdkTool("java"),
                 "-Xmx512m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",

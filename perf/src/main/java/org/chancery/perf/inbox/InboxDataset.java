@@ -17,6 +17,7 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.perf.Timing;
 import org.chancery.perf.gate.EngineVariant;
 
 /**
@@ -57,13 +58,13 @@ record InboxDataset(Path data, int open, int closed) {
             loader.loadOpenTasks(open);
             closedTasks.join();
             System.out.printf(
-                    Locale.ROOT, "%,d open and %,d closed tasks: %.0f s%n", open, closed, secondsSince(start));
+                    Locale.ROOT, "%,d open and %,d closed tasks: %.0f s%n", open, closed, Timing.secondsSince(start));
             IntegrityService.Status status = engine.integrity().check(INTEGRITY_CHECK_TIMEOUT);
             if (status.checked().isEmpty() || !status.isConsistent()) {
                 throw new IOException("the database in " + data + " is not what its ledger says: " + status);
             }
             System.out.printf(
-                    Locale.ROOT, "%,d rows are what the ledger says: %.0f s%n", status.rows(), secondsSince(start));
+                    Locale.ROOT, "%,d rows are what the ledger says: %.0f s%n", status.rows(), Timing.secondsSince(start));
         }
         ClerkAccounts.write(data);
         Files.createFile(completeMarker);
@@ -75,9 +76,5 @@ record InboxDataset(Path data, int open, int closed) {
         services.add(PermitServiceFixture.bundle());
         return new EngineConfig(base.nodeId(), base.database(), base.clock(), services, base.checks(), false)
                 .withDataDirectory(data.resolve("engine"));
-    }
-
-    private static double secondsSince(long nanos) {
-        return (System.nanoTime() - nanos) / 1e9;
     }
 }

@@ -2,7 +2,6 @@ package org.chancery.perf.inbox;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,11 +10,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.json.JsonCodec;
 
 /** A parsed console response: Vaadin's changes to the nodes of a page (UIDL). */
 final class UidlResponse {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern RETRY_MESSAGE = Pattern.compile("未记录：|缺席的节点后重试|尚不能确定是否已记录");
 
     private final Map<Integer, Map<String, String>> values = new HashMap<>();
@@ -25,7 +23,7 @@ final class UidlResponse {
     /** @throws IllegalStateException if the body is not a UIDL response */
     UidlResponse(String body) {
         try {
-            JsonNode parsed = JSON.readTree(body.substring(body.startsWith("for(;;);") ? "for(;;);".length() : 0));
+            JsonNode parsed = JsonCodec.JSON.readTree(body.substring(body.startsWith("for(;;);") ? "for(;;);".length() : 0));
             json = parsed.isArray() ? parsed.path(0) : parsed;
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("the console did not answer a page", e);

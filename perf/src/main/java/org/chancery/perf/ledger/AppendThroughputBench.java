@@ -3,6 +3,7 @@ package org.chancery.perf.ledger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.SampleSummary;
 
 /**
@@ -40,7 +42,7 @@ final class AppendThroughputBench {
                 "bench.chancery/ledger",
                 Files.createDirectories(directory.resolve("ours")),
                 List.of(0, 0, 0),
-                java.time.Duration.ofSeconds(60),
+                Duration.ofSeconds(60),
                 0))) {
             Map<String, AppendTarget> targets = new LinkedHashMap<>();
             targets.put(CHANCERY, new LedgerTarget(ledgerNode.ledger(), options.bytes()));
@@ -73,7 +75,7 @@ final class AppendThroughputBench {
                 }
             }
         } finally {
-            LedgerBench.delete(directory);
+            DataFiles.deleteRecursively(directory);
         }
     }
 
@@ -103,11 +105,11 @@ final class AppendThroughputBench {
 
     private void report(int outstanding, Map<String, List<Double>> rates) {
         rates.forEach((name, rate) -> System.out.printf(
-                "%3d outstanding: %-24s %s /s%n", outstanding, name, SampleSummary.of(toArray(rate))));
+                "%3d outstanding: %-24s %s /s%n", outstanding, name, SampleSummary.of(rate)));
         if (rates.size() > 1) {
             System.out.printf(
                     "%3d outstanding: ours ÷ etcd (its best connections, pair by pair): %s%n",
-                    outstanding, ratio(rates.get(CHANCERY), bestOfEtcd(rates)));
+                    outstanding, SampleSummary.ofRatios(rates.get(CHANCERY), bestOfEtcd(rates)));
         }
     }
 
@@ -120,7 +122,7 @@ final class AppendThroughputBench {
                 .orElseThrow();
         System.out.printf(
                 "ours at %d outstanding ÷ etcd's best (%.0f /s): %s; the aim is 3%n",
-                maxOutstanding, median(best), ratio(rates.get(maxOutstanding).get(CHANCERY), best));
+                maxOutstanding, median(best), SampleSummary.ofRatios(rates.get(maxOutstanding).get(CHANCERY), best));
     }
 
     private static List<Double> bestOfEtcd(Map<String, List<Double>> rates) {
@@ -131,19 +133,7 @@ final class AppendThroughputBench {
                 .orElseThrow();
     }
 
-    private static SampleSummary ratio(List<Double> ours, List<Double> others) {
-        double[] ratios = new double[ours.size()];
-        for (int i = 0; i < ratios.length; i++) {
-            ratios[i] = ours.get(i) / others.get(i);
-        }
-        return SampleSummary.of(ratios);
-    }
-
     private static double median(List<Double> values) {
-        return SampleSummary.of(toArray(values)).median();
-    }
-
-    private static double[] toArray(List<Double> values) {
-        return values.stream().mapToDouble(Double::doubleValue).toArray();
+        return SampleSummary.of(values).median();
     }
 }

@@ -2,9 +2,6 @@ package org.chancery.perf.ledger;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.chancery.perf.ChildProcesses;
+import org.chancery.perf.faults.MultiProcessCluster;
 
 /** Three local etcd members with default settings and fsync, on the same disk as our Raft group. */
 final class EtcdCluster implements AutoCloseable {
@@ -47,11 +46,13 @@ final class EtcdCluster implements AutoCloseable {
 
     /** @throws IOException if etcd does not start; the message includes its output */
     static EtcdCluster start(Path program, Path directory) throws IOException, InterruptedException {
+        List<Integer> free = MultiProcessCluster.freePorts(2 * MEMBERS);
         List<Ports> ports = new ArrayList<>();
         for (int i = 0; i < MEMBERS; i++) {
-            ports.add(freePorts());
+            ports.add(new Ports(free.get(i), free.get(MEMBERS + i)));
         }
-        EtcdCluster cluster = new EtcdCluster(readVersion(program), ports);
+        String version = ChildProcesses.run(program.toString(), "--version");
+        EtcdCluster cluster = new EtcdCluster(version.lines().findFirst().orElse("etcd"), ports);
         try {
             for (int i = 0; i < MEMBERS; i++) {
                 cluster.processes.add(cluster.startMember(program, directory, i));
@@ -83,9 +84,7 @@ final class EtcdCluster implements AutoCloseable {
                 "--initial-cluster-state=new",
                 "--log-level=error");
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
-        return builder.redirectErrorStream(true)
-                .redirectOutput(outputFile(directory, i).toFile())
-                .start();
+        return ChildProcesses.start(builder, outputFile(directory, i));
     }
 
     private static Path outputFile(Path directory, int i) {
@@ -100,7 +99,7 @@ final class EtcdCluster implements AutoCloseable {
                     throw new IOException("etcd does not start: " + Files.readString(outputFile(directory, i)));
                 }
             }
-            TimeUnit.MILLISECONDS.sleep(100);
+            Thread.sleep(100);
         }
     }
 
@@ -120,26 +119,6 @@ final class EtcdCluster implements AutoCloseable {
 
     String version() {
         return version;
-    }
-
-    private static String readVersion(Path program) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(program.toString(), "--version").start();
-        String firstLine = new String(process.getInputStream().readAllBytes())
-                .lines()
-                .findFirst()
-                .orElse("etcd");
-        process.waitFor();
-        return firstLine;
-    }
-
-    private static Ports freePorts() {
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (ServerSocket client = new ServerSocket(0, 1, loopback);
-                ServerSocket peer = new ServerSocket(0, 1, loopback)) {
-            return new Ports(client.getLocalPort(), peer.getLocalPort());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override

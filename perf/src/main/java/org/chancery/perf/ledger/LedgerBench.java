@@ -1,10 +1,8 @@
 package org.chancery.perf.ledger;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.gate.ConformanceCostBench;
 import org.chancery.perf.gate.WitnessOverheadBench;
@@ -43,18 +41,7 @@ public final class LedgerBench {
                 }
             }
         } finally {
-            delete(directory);
-        }
-    }
-
-    static void delete(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+            DataFiles.deleteRecursively(directory);
         }
     }
 }

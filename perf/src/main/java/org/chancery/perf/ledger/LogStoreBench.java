@@ -6,12 +6,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.verify.MerkleHasher;
 import org.chancery.ledger.verify.MerkleProofVerifier;
 import org.chancery.perf.LatencyHistogram;
@@ -54,7 +56,7 @@ final class LogStoreBench {
                 measureOpen(leaves);
             }
         } finally {
-            LedgerBench.delete(directory);
+            DataFiles.deleteRecursively(directory);
         }
     }
 
@@ -90,46 +92,52 @@ final class LogStoreBench {
     private void measureOpen(long leaves) throws IOException {
         double[] millis = new double[OPENINGS];
         for (int i = 0; i < OPENINGS; i++) {
-            long start = System.nanoTime();
-            LogStore store = LogStore.open(directory);
-            millis[i] = (System.nanoTime() - start) / 1e6;
-            if (store.head().size() != leaves) {
-                throw new IllegalStateException("the store has " + store.head().size() + " leaves");
-            }
-            store.close();
+            millis[i] = openMillis(leaves);
         }
-        double cold = OsPageCache.drop() ? measureColdOpen() : -1;
+        double cold = dropPageCache() ? openMillis(leaves) : -1;
+        LongSummaryStatistics files = fileSizes();
         System.out.printf(
                 Locale.ROOT,
                 "%,d leaves (%,d files, %.2f GB): opened in %s ms with its files in memory%s%n",
                 leaves,
-                fileCount(),
-                totalBytes() / 1e9,
+                files.getCount(),
+                files.getSum() / 1e9,
                 SampleSummary.of(millis),
                 cold < 0
                         ? "; from the disk not measured: only root may empty the system's caches"
                         : String.format(Locale.ROOT, ", in %.0f ms from the disk", cold));
     }
 
-    private double measureColdOpen() {
+    private double openMillis(long leaves) {
         long start = System.nanoTime();
-        LogStore store = LogStore.open(directory);
-        double millis = (System.nanoTime() - start) / 1e6;
-        store.close();
-        return millis;
-    }
-
-    private long fileCount() throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(Files::isRegularFile).count();
+        try (LogStore store = LogStore.open(directory)) {
+            double millis = (System.nanoTime() - start) / 1e6;
+            if (store.size() != leaves) {
+                throw new IllegalStateException("the store has " + store.size() + " leaves");
+            }
+            return millis;
         }
     }
 
-    private long totalBytes() throws IOException {
+    /**
+     * Drops the page cache, as after a reboot. This is safe, but slows down other processes that read files.
+     *
+     * @return whether it succeeded, which requires root on Linux
+     */
+    private static boolean dropPageCache() {
+        try {
+            Files.writeString(Path.of("/proc/sys/vm/drop_caches"), "3\n");
+            return true;
+        } catch (IOException notAllowed) {
+            return false;
+        }
+    }
+
+    private LongSummaryStatistics fileSizes() throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile)
                     .mapToLong(file -> file.toFile().length())
-                    .sum();
+                    .summaryStatistics();
         }
     }
 

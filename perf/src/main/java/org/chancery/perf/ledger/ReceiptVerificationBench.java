@@ -1,27 +1,29 @@
 package org.chancery.perf.ledger;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.ledger.verify.WitnessPolicy;
+import org.chancery.perf.ChildProcesses;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.SampleSummary;
+import org.chancery.perf.faults.ChildJvms;
 
 /** Times the verification of a receipt cosigned by two witnesses, both in-process and as a complete command. */
 final class ReceiptVerificationBench {
@@ -46,16 +48,15 @@ final class ReceiptVerificationBench {
                 Files.readString(directory.resolve("data/log.vkey")).strip());
         WitnessPolicy policy = WitnessPolicy.parse(Files.readString(directory.resolve("data/witnesses.policy")));
         byte[] file = Files.readAllBytes(receipt);
+        LatencyHistogram times = timeVerification(new ReceiptVerifier(List.of(key), policy), file);
         System.out.printf(
                 Locale.ROOT,
                 "VERIFY a receipt of %d bytes, two witnesses asked for by policy: checked in %.3f ms (99 %% within %.3f)%n",
                 file.length,
-                timeVerification(new ReceiptVerifier(List.of(key), policy), file)
-                        .percentile(0.5),
-                timeVerification(new ReceiptVerifier(List.of(key), policy), file)
-                        .percentile(0.99));
+                times.percentile(0.5),
+                times.percentile(0.99));
         timeCommands(receipt);
-        LedgerBench.delete(directory);
+        DataFiles.deleteRecursively(directory);
     }
 
     private static Receipt createReceipt(Ledger ledger) {
@@ -85,13 +86,9 @@ final class ReceiptVerificationBench {
                 receipt.toString(),
                 "--policy",
                 directory.resolve("data/witnesses.policy").toString());
-        Path classes = Path.of(VerifyCommand.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .getPath());
+        Path classes = ChildJvms.codeSource(VerifyCommand.class);
         List<String> java = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                ChildProcesses.jdkTool("java"),
                 "-cp",
                 classes.toString(),
                 VerifyCommand.class.getName());
@@ -106,11 +103,7 @@ final class ReceiptVerificationBench {
 
     /** Finds the launcher script relative to this class's jar, {@code perf/target/perf.jar}. */
     private static Optional<Path> findScript() {
-        Path jar = Path.of(ReceiptVerificationBench.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .getPath());
+        Path jar = ChildJvms.codeSource(ReceiptVerificationBench.class);
         return Optional.ofNullable(jar.getParent())
                 .map(target -> target.resolve("../../chancery").normalize())
                 .filter(Files::isExecutable);
@@ -119,16 +112,10 @@ final class ReceiptVerificationBench {
     private static SampleSummary timeCommand(List<String> command, List<String> options)
             throws IOException, InterruptedException {
         double[] millis = new double[COMMANDS];
-        List<String> commandLine = java.util.stream.Stream.concat(command.stream(), options.stream())
-                .toList();
+        String[] commandLine = Stream.concat(command.stream(), options.stream()).toArray(String[]::new);
         for (int i = -1; i < COMMANDS; i++) { // the first warms up
             long start = System.nanoTime();
-            Process process =
-                    new ProcessBuilder(commandLine).redirectErrorStream(true).start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
-                throw new IllegalStateException(commandLine + ": " + output);
-            }
+            ChildProcesses.run(commandLine);
             if (i >= 0) {
                 millis[i] = (System.nanoTime() - start) / 1e6;
             }

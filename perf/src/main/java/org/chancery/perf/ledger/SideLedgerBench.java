@@ -1,5 +1,6 @@
 package org.chancery.perf.ledger;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
@@ -16,6 +16,7 @@ import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.SampleSummary;
+import org.chancery.perf.Timing;
 
 /** Measures a side ledger's throughput for readings, and its effect on the main ledger's append latency. */
 final class SideLedgerBench {
@@ -105,13 +106,7 @@ final class SideLedgerBench {
         return new LedgerEntry(UUID.randomUUID(), record.getBytes(StandardCharsets.UTF_8), new byte[0]);
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new IllegalStateException("the voters did not get ready");
-            }
-            TimeUnit.MILLISECONDS.sleep(10);
-        }
+    private static void await(Timing.Condition condition) throws IOException, InterruptedException {
+        Timing.await("the voters", TIMEOUT, 10, condition);
     }
 }

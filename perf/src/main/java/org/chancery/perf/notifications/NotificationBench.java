@@ -3,31 +3,27 @@ package org.chancery.perf.notifications;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.BenchArguments;
 import org.chancery.perf.EmbeddedApplication;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.MachineInfo;
+import org.chancery.perf.ParallelTasks;
+import org.chancery.perf.Timing;
 import org.chancery.perf.gate.RegistrationWorkload;
 
 /**
@@ -66,11 +62,7 @@ public final class NotificationBench {
             bench.measureSequential();
             bench.measureBurst(sizes.get(0));
         } finally {
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            DataFiles.deleteRecursively(directory);
         }
     }
 
@@ -123,18 +115,13 @@ public final class NotificationBench {
     private void measureBurst(int size) throws Exception {
         LatencyHistogram listed = new LatencyHistogram();
         LatencyHistogram sent = new LatencyHistogram();
-        List<Callable<Submission>> submissions = IntStream.range(0, size)
-                .<Callable<Submission>>mapToObj(i -> () -> submit(i % APPLICANTS, listed))
-                .toList();
         long start = System.nanoTime();
-        try (ExecutorService applicants = Executors.newFixedThreadPool(APPLICANTS)) {
-            List<Future<Submission>> all = applicants.invokeAll(submissions);
-            double seconds = (System.nanoTime() - start) / 1e9;
-            for (Future<Submission> submission : all) {
-                awaitMail(submission.get(), sent);
-            }
-            report("%d within %.0f s".formatted(size, seconds), listed, sent);
+        List<Submission> all = ParallelTasks.run(APPLICANTS, size, i -> submit(i % APPLICANTS, listed));
+        double seconds = Timing.secondsSince(start);
+        for (Submission submission : all) {
+            awaitMail(submission, sent);
         }
+        report("%d within %.0f s".formatted(size, seconds), listed, sent);
     }
 
     private Submission submit(int client, LatencyHistogram listed) {

@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
@@ -21,6 +19,7 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.processes.est.BusinessRegistrationChecks;
@@ -55,10 +54,7 @@ public final class ScenariosBench {
                     engine.service(ScenarioService.class),
                     ModelFiles.read(registration.resources()).with(registration.scenarios()));
         } finally {
-            try (Stream<Path> all = Files.walk(directory)) {
-                all.sorted(Comparator.reverseOrder())
-                        .forEach(path -> path.toFile().delete());
-            }
+            DataFiles.deleteRecursively(directory);
         }
     }
 

@@ -12,9 +12,9 @@ class RequestTrackerTest {
 
     @Test
     void eachCountsOnceAndHasFailedAfterItsLastAttempt() {
-        assertThat(requestWithResponses("told ok")).contains("ok");
-        assertThat(requestWithResponses("refused stopping", "told ok")).contains("ok");
-        assertThat(requestWithResponses("refused dead", "unknown silent", "told too late"))
+        assertThat(requestWithResponses("success ok")).contains("ok");
+        assertThat(requestWithResponses("rejected stopping", "success ok")).contains("ok");
+        assertThat(requestWithResponses("rejected dead", "unknown silent", "success too late"))
                 .isEmpty();
 
         assertThat(requests.failed()).isOne();
