@@ -13,7 +13,6 @@ import org.chancery.engine.CityCaseService;
 import org.chancery.engine.TextHash;
 import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
 import org.chancery.engine.conformance.DmnDecision;
-import org.chancery.perf.BenchArguments;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.alerting.AlertDryRun;
 import org.chancery.twin.simulation.SyntheticCity;
@@ -30,12 +29,11 @@ public final class AlertsBench {
 
     private AlertsBench() {}
 
-    public static void run(String[] arguments) {
-        List<Integer> sizes = BenchArguments.parse("alerts [DAYS [SEED [DEVICES]]]", arguments, 7, 1, 400);
-        Result result = run(sizes.get(0), sizes.get(1), sizes.get(2));
+    public static void report(int days, int seed, int devices) {
+        Result result = run(days, seed, devices);
         System.out.printf(
                 "%d days, seed %d, %d devices, %,d readings%n",
-                sizes.get(0), sizes.get(1), sizes.get(2), result.readings());
+                days, seed, devices, result.readings());
         result.score().print(System.out);
         System.out.printf(
                 "Quality and watch took %.2f µs of processor time a reading: %.1f %% of a core at 10,000 a second%n",

@@ -19,7 +19,6 @@ import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.Effect;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.raft.storage.DataFiles;
-import org.chancery.perf.BenchArguments;
 import org.chancery.perf.MachineInfo;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
@@ -53,28 +52,24 @@ public final class CityBench {
         this.directory = directory;
     }
 
-    public static void run(String[] arguments) throws Exception {
-        List<Integer> sizes = BenchArguments.parse("city [SEEDS [FIRST]]", arguments, 5, 1);
+    /** @return the missed targets */
+    public static List<String> run(int seeds, int firstSeed) throws Exception {
         CityBench bench = new CityBench(Files.createTempDirectory("chancery-bench-city"));
         System.out.println(MachineInfo.describe(bench.directory));
         try {
-            for (long seed = sizes.get(1); seed < sizes.get(1) + sizes.get(0); seed++) {
+            for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
                 bench.runCongested(seed);
                 bench.runCalm(seed);
             }
-            bench.runWithFaultyDevices(sizes.get(1));
-            bench.runWithRejectingSignal(sizes.get(1));
+            bench.runWithFaultyDevices(firstSeed);
+            bench.runWithRejectingSignal(firstSeed);
         } finally {
             DataFiles.deleteRecursively(bench.directory);
         }
         Path chartFile = Files.createDirectories(Path.of("target")).resolve("city.svg");
         System.out.println("The plot is "
                 + Files.writeString(chartFile, bench.chart.toSvg()).toAbsolutePath());
-        System.out.println(
-                bench.missedTargets.isEmpty()
-                        ? "Every aim is met."
-                        : "Missed: " + String.join("; ", bench.missedTargets));
-        System.exit(bench.missedTargets.isEmpty() ? 0 : 1);
+        return bench.missedTargets;
     }
 
     private void runCongested(long seed) throws Exception {

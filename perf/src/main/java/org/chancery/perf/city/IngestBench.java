@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.ledger.raft.storage.DataFiles;
-import org.chancery.perf.BenchArguments;
 import org.chancery.perf.EmbeddedApplication;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.MachineInfo;
@@ -62,28 +61,24 @@ public final class IngestBench {
                 .toList();
     }
 
-    public static void run(String[] arguments) throws Exception {
-        List<Integer> sizes = BenchArguments.parse("ingest [RATE [SECONDS]]", arguments, 10_000, 300);
-        int rate = Math.max(sizes.get(0), 40);
+    /** @return the missed targets */
+    public static List<String> run(int requestedRate, Duration duration) throws Exception {
+        int rate = Math.max(requestedRate, 40);
         Path directory = Files.createTempDirectory("chancery-bench-ingest");
         System.out.println(MachineInfo.describe(directory));
-        List<String> missedTargets;
         try (EmbeddedApplication application =
                 EmbeddedApplication.start(directory.resolve("data"), "--chancery.city.enabled=true")) {
             IngestBench bench = new IngestBench(directory, application.bean(TwinNode.class));
             try (IngestLoadGenerator load =
                     new IngestLoadGenerator(bench.twin.ingest(), ADMINISTRATOR, bench.devices)) {
-                bench.measureSteadyLoad(application, load, rate, Duration.ofSeconds(sizes.get(1)));
+                bench.measureSteadyLoad(application, load, rate, duration);
                 bench.findSaturation(load, rate);
                 bench.verifyCounts(load);
             }
-            missedTargets = bench.missedTargets;
+            return bench.missedTargets;
         } finally {
             DataFiles.deleteRecursively(directory);
         }
-        System.out.println(
-                missedTargets.isEmpty() ? "Every aim is met." : "Missed: " + String.join("; ", missedTargets));
-        System.exit(missedTargets.isEmpty() ? 0 : 1);
     }
 
     private void measureSteadyLoad(

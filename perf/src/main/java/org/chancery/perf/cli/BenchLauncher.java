@@ -1,58 +1,242 @@
 package org.chancery.perf.cli;
 
-import java.util.Arrays;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.perf.MachineInfo;
 import org.chancery.perf.alerts.AlertsBench;
 import org.chancery.perf.city.CityBench;
 import org.chancery.perf.city.IngestBench;
 import org.chancery.perf.cluster.ClusterBench;
 import org.chancery.perf.cluster.RestartBench;
 import org.chancery.perf.cluster.ShardsBench;
-import org.chancery.perf.faults.ClusterFaultBench;
-import org.chancery.perf.faults.DeliveryBench;
+import org.chancery.perf.faults.ClusterFaultRunner;
+import org.chancery.perf.faults.CrashRecoveryRunner;
+import org.chancery.perf.faults.DeliveryCrashPoint;
+import org.chancery.perf.faults.DeliveryCrashRunner;
 import org.chancery.perf.faults.FailoverBench;
-import org.chancery.perf.faults.FaultBench;
-import org.chancery.perf.faults.RollingRestartBench;
 import org.chancery.perf.gate.BacktestBench;
 import org.chancery.perf.gate.CommitGateBench;
 import org.chancery.perf.gate.RecordSizeBench;
 import org.chancery.perf.history.LinearizabilityBench;
+import org.chancery.perf.hosts.VirtualHosts;
 import org.chancery.perf.inbox.InboxBench;
 import org.chancery.perf.ledger.LedgerBench;
+import org.chancery.perf.ledger.LedgerBenchOptions;
 import org.chancery.perf.notifications.NotificationBench;
 import org.chancery.perf.scenario.ScenariosBench;
+import org.chancery.testkit.Tool;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** Entry point of {@code ./chancery bench NAME}. */
+/**
+ * Entry point of {@code ./chancery bench NAME}, with one method per benchmark; {@code scripts/bench} describes them.
+ *
+ * <p>The exit status is 1 for a missed target, a lost or duplicated change, or an incorrect response. It is 2 if an
+ * argument is invalid or this machine lacks a prerequisite.
+ */
+@Command(name = "chancery bench", showDefaultValues = true, scope = CommandLine.ScopeType.INHERIT)
 public final class BenchLauncher {
+
+    private enum Database {
+        H2,
+        POSTGRESQL
+    }
+
+    @Spec
+    private CommandLine.Model.CommandSpec spec;
 
     private BenchLauncher() {}
 
-    public static void main(String[] arguments) throws Exception {
-        String name = arguments.length == 0 ? "" : arguments[0];
-        String[] rest = arguments.length == 0 ? arguments : Arrays.copyOfRange(arguments, 1, arguments.length);
-        switch (name) {
-            case "gate" -> CommitGateBench.run(rest);
-            case "backtest" -> BacktestBench.run(rest);
-            case "city" -> CityBench.run(rest);
-            case "ingest" -> IngestBench.run(rest);
-            case "records" -> RecordSizeBench.run(rest);
-            case "faults" -> FaultBench.run(rest);
-            case "survive" -> ClusterFaultBench.run(rest);
-            case "cluster" -> ClusterBench.run(rest);
-            case "failover" -> FailoverBench.run(rest);
-            case "rolling" -> RollingRestartBench.run(rest);
-            case "delivery" -> DeliveryBench.run();
-            case "restart" -> RestartBench.run(rest);
-            case "shards" -> ShardsBench.run(rest);
-            case "histories" -> LinearizabilityBench.run(rest);
-            case "inbox" -> InboxBench.run(rest);
-            case "scenarios" -> ScenariosBench.run();
-            case "notices" -> NotificationBench.run(rest);
-            case "alerts" -> AlertsBench.run(rest);
-            case "ledger" -> LedgerBench.run(rest);
-            default -> {
-                System.err.println("chancery: unknown benchmark '" + name + "'; see './chancery bench --help'");
-                System.exit(2);
-            }
+    public static void main(String[] arguments) {
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT); // numbers in reports look the same everywhere
+        System.exit(new CommandLine(new BenchLauncher())
+                .registerConverter(int.class, BenchLauncher::parsePositive)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(arguments));
+    }
+
+    @Command
+    void alerts(
+            @Parameters(defaultValue = "7") int days,
+            @Parameters(defaultValue = "1") int seed,
+            @Parameters(defaultValue = "400") int devices)
+            throws Exception {
+        AlertsBench.report(days, seed, devices);
+    }
+
+    @Command
+    void backtest(@Parameters(defaultValue = "1000") int cases) throws Exception {
+        BacktestBench.run(cases);
+    }
+
+    @Command
+    int city(@Parameters(defaultValue = "5") int seeds, @Parameters(defaultValue = "1") int first) throws Exception {
+        return reportTargets(CityBench.run(seeds, first));
+    }
+
+    @Command
+    void cluster(
+            @Parameters(defaultValue = "8") int clients,
+            @Parameters(defaultValue = "15") int seconds,
+            @Parameters(defaultValue = "5") int rounds)
+            throws Exception {
+        require(Tool.POSTGRESQL.isAvailable(), "this benchmark needs a PostgreSQL server, version 15 or newer");
+        ClusterBench.run(clients, seconds, rounds);
+    }
+
+    @Command
+    int delivery() throws Exception {
+        return exitCode(DeliveryCrashRunner.run(keptDirectory("delivery"), DeliveryCrashPoint.ALL, System.out));
+    }
+
+    @Command
+    int failover(@Parameters(defaultValue = "20") int kills) throws Exception {
+        return exitCode(FailoverBench.run(keptDirectory("failover"), kills));
+    }
+
+    @Command
+    int faults(
+            @Parameters(defaultValue = "500") int rounds,
+            @Parameters(arity = "0..1") Optional<Long> seed,
+            @Parameters(defaultValue = "h2") Database database)
+            throws Exception {
+        Path directory = keptDirectory("chancery-faults");
+        try (PostgresServer server = database == Database.H2 ? null : PostgresServer.withDelayedWrites()) {
+            CrashRecoveryRunner runner = new CrashRecoveryRunner(
+                    directory, seed.orElseGet(System::nanoTime), System.out, Optional.ofNullable(server));
+            return exitCode(runner.run(rounds));
         }
+    }
+
+    @Command
+    void gate(
+            @Parameters(defaultValue = "8") int clients,
+            @Parameters(defaultValue = "10") int seconds,
+            @Parameters(defaultValue = "5") int rounds)
+            throws Exception {
+        new CommitGateBench(clients, seconds, rounds).run();
+    }
+
+    @Command
+    int histories(@Parameters(arity = "0..1") Optional<Path> directory) throws Exception {
+        return exitCode(LinearizabilityBench.run(directory));
+    }
+
+    @Command
+    void inbox(
+            @Parameters(defaultValue = "100000") int open,
+            @Parameters(defaultValue = "1000000") int closed,
+            @Parameters(defaultValue = "180") int seconds,
+            @Parameters(arity = "0..1") Optional<Path> directory)
+            throws Exception {
+        int needed = InboxBench.minOpenTasks(seconds);
+        require(open >= needed, "a run of this length needs " + needed + " open tasks");
+        InboxBench.run(open, closed, seconds, directory);
+    }
+
+    @Command
+    int ingest(@Parameters(defaultValue = "10000") int rate, @Parameters(defaultValue = "300") int seconds)
+            throws Exception {
+        return reportTargets(IngestBench.run(rate, Duration.ofSeconds(seconds)));
+    }
+
+    @Command
+    void ledger(@Mixin LedgerBenchOptions options) throws Exception {
+        LedgerBench.run(options);
+    }
+
+    @Command
+    void notices(@Parameters(defaultValue = "500") int burst, @Parameters(defaultValue = "1000") int millis)
+            throws Exception {
+        NotificationBench.run(burst, millis);
+    }
+
+    @Command
+    void records(@Parameters(defaultValue = "20") int cases, @Parameters(arity = "0..1") Optional<Path> file)
+            throws Exception {
+        RecordSizeBench.run(cases, file);
+    }
+
+    @Command
+    void restart(
+            @Parameters(defaultValue = "registration") RestartBench.Model model,
+            @Parameters(defaultValue = "10000") int cases,
+            @Parameters(defaultValue = "3") int rounds,
+            @Parameters(arity = "0..1") Optional<Path> directory,
+            @Parameters(defaultValue = "h2") Database database)
+            throws Exception {
+        Path root = directory.isPresent() ? directory.get() : keptDirectory("restart");
+        RestartBench.run(model, cases, rounds, root, database == Database.POSTGRESQL);
+    }
+
+    @Command
+    int rolling(@Parameters(defaultValue = "2") int times) throws Exception {
+        Path directory = keptDirectory("rolling");
+        System.out.println(MachineInfo.describe(directory));
+        return exitCode(new ClusterFaultRunner(directory, System.nanoTime(), System.out).rollingRestart(times));
+    }
+
+    @Command
+    void scenarios() throws Exception {
+        ScenariosBench.run();
+    }
+
+    @Command
+    void shards(
+            @Parameters(defaultValue = "8") int shards,
+            @Parameters(defaultValue = "15") int seconds,
+            @Parameters(defaultValue = "4") int rounds,
+            @Parameters(defaultValue = "25") int delayMillis,
+            @Parameters(defaultValue = "1") int clientsPerShard)
+            throws Exception {
+        Optional<String> missing = VirtualHosts.findMissingPrerequisite();
+        require(missing.isEmpty(), "this benchmark needs a network that it can delay: " + missing.orElse(""));
+        ShardsBench.run(shards, seconds, rounds, delayMillis, clientsPerShard);
+    }
+
+    @Command
+    int survive(@Parameters(defaultValue = "30") long minutes, @Parameters(arity = "0..1") Optional<Long> seed)
+            throws Exception {
+        ClusterFaultRunner runner =
+                new ClusterFaultRunner(keptDirectory("survive"), seed.orElseGet(System::nanoTime), System.out);
+        return exitCode(runner.run(Duration.ofMinutes(minutes)));
+    }
+
+    private static int parsePositive(String text) {
+        if (!text.matches("[1-9]\\d{0,8}")) {
+            throw new CommandLine.TypeConversionException("'" + text + "' is not a positive number");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new CommandLine.ParameterException(spec.commandLine(), "Nothing was started: " + problem);
+        }
+    }
+
+    /** Creates a directory that is kept after the run, for diagnosis. */
+    private static Path keptDirectory(String prefix) throws IOException {
+        Path directory = Files.createTempDirectory(prefix);
+        System.out.println("data and output in " + directory);
+        return directory;
+    }
+
+    private static int reportTargets(List<String> missed) {
+        System.out.println(missed.isEmpty() ? "All targets are met." : "Missed: " + String.join("; ", missed));
+        return exitCode(missed);
+    }
+
+    private static int exitCode(List<String> failures) {
+        return failures.isEmpty() ? 0 : 1;
     }
 }

@@ -6,13 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.chancery.ledger.raft.storage.DataFiles;
-import org.chancery.perf.BenchArguments;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.SampleSummary;
-import org.chancery.testkit.Tool;
 
 /**
  * {@code ./chancery bench cluster [clients [seconds [rounds]]]}: compares three local nodes with standalone Operaton,
@@ -45,18 +42,9 @@ public final class ClusterBench {
         this.out = out;
     }
 
-    /** Runs the benchmark. Exits with status 2 if this machine lacks a prerequisite. */
-    public static void run(String[] arguments) throws Exception {
-        List<Integer> size =
-                BenchArguments.parse("cluster [CLIENTS [SECONDS of a block [ROUNDS]]]", arguments, 8, 15, 5);
-        if (!Tool.POSTGRESQL.isAvailable()) {
-            System.err.println(
-                    "bench cluster compares with PostgreSQL, whose server is not on this machine. Nothing was"
-                            + " started; install your distribution's 'postgresql', version 15 or newer, and call it again.");
-            System.exit(2);
-        }
+    public static void run(int clients, int seconds, int rounds) throws Exception {
         ClusterBench bench = new ClusterBench(
-                size.get(0), size.get(1), size.get(2), JitWarmUp.DEFAULT_MAX_DURATION, List.of(), System.out);
+                clients, seconds, rounds, JitWarmUp.DEFAULT_MAX_DURATION, List.of(), System.out);
         BenchResources.runWith(resources -> bench.compare(resources).print(System.out));
     }
 
@@ -86,7 +74,6 @@ public final class ClusterBench {
                 stats.get(index).add(block);
                 executed += index == 0 ? block.total() : 0;
                 out.printf(
-                        Locale.ROOT,
                         "  round %d %-44s %7.1f transitions/s, %5.1f ms of a processor for each%n",
                         round,
                         systems.get(index).name(),

@@ -60,14 +60,13 @@ record ClusterBenchResult(List<BenchTarget> systems, List<ThroughputStats> stats
                     TARGET_RATIOS.get(i - 1));
         }
         out.printf(
-                Locale.ROOT,
                 "a node without a database replays %s transitions/s, %.1f times as fast as the cluster executed them; the"
                         + " aim is %.0f%n",
                 replayRate,
                 replayToExecutionRatio(),
                 REPLAY_TARGET);
         out.printf(
-                Locale.ROOT, "replay ÷ execution by %s: %.1f%n", systems.get(1).name(), replayToOperatonRatio());
+                "replay ÷ execution by %s: %.1f%n", systems.get(1).name(), replayToOperatonRatio());
     }
 
     static String formatPercentiles(LatencyHistogram latencies) {

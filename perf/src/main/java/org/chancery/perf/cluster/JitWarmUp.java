@@ -3,7 +3,6 @@ package org.chancery.perf.cluster;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.Locale;
 import org.chancery.perf.Timing;
 
 /**
@@ -35,7 +34,6 @@ record JitWarmUp(int seconds, Duration maxDuration, PrintStream out) {
             compiling = (compilationSeconds(system) - before) / Timing.secondsSince(from);
         } while (compiling > MAX_COMPILING_SHARE && System.nanoTime() - start < maxDuration.toNanos());
         out.printf(
-                Locale.ROOT,
                 "  %s was warmed up for %.0f s; at last %.1f transitions/s, and compilers at work %.0f %% of the time%n",
                 system.name(),
                 Timing.secondsSince(start),

@@ -7,14 +7,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.fixtures.PostgresServer;
-import org.chancery.perf.BenchArguments;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.ParallelTasks;
 import org.chancery.perf.SampleSummary;
@@ -35,10 +32,13 @@ import org.chancery.perf.gate.EngineVariant;
  * stopped and killed in the same way. Submitting cases takes longest, so a run reuses those already in its directory.
  */
 public final class RestartBench {
+    
+    /** The model of the open cases. */
+    public enum Model {
+        REGISTRATION,
+        SMALL
+    }
 
-    private static final String USAGE = "restart [registration|small [CASES [ROUNDS [DIR [postgresql]]]]]";
-    private static final Map<String, Class<?>> PROGRAMS =
-            Map.of("registration", LoadTestNode.class, "small", FaultTestNode.class);
     private static final int CLIENTS = 8;
     private static final int LOAD_SECONDS = 15;
     private static final long SCAN_PERIOD_SECONDS = 30;
@@ -55,18 +55,9 @@ public final class RestartBench {
         this.cases = cases;
     }
 
-    /** Runs the benchmark. Exits with status 2 if the arguments are invalid. */
-    public static void run(String[] arguments) throws Exception {
-        String model = arguments.length > 0 ? arguments[0] : "registration";
-        boolean postgres = arguments.length == 5 && arguments[4].equals("postgresql");
-        if (!PROGRAMS.containsKey(model) || arguments.length > 4 && !postgres) {
-            System.err.println("Nothing was started. Call it so: bench " + USAGE);
-            System.exit(2);
-        }
-        List<Integer> size = BenchArguments.parse(
-                USAGE, Stream.of(arguments).skip(1).limit(2).toArray(String[]::new), 10_000, 3);
-        Path root = arguments.length > 3 ? Path.of(arguments[3]) : Files.createTempDirectory("restart");
-        Path directory = Files.createDirectories(root.toAbsolutePath().resolve(model));
+    public static void run(Model model, int cases, int rounds, Path root, boolean postgres) throws Exception {
+        Class<?> main = model == Model.SMALL ? FaultTestNode.class : LoadTestNode.class;
+        Path directory = Files.createDirectories(root.toAbsolutePath().resolve(model.name().toLowerCase(Locale.ROOT)));
         System.out.println(MachineInfo.describe(directory));
         List<String> jvmOptions = new ArrayList<>(ChildJvms.classArchiveOptions(directory.resolve("nodes.jsa")));
         jvmOptions.addAll(List.of(
@@ -75,20 +66,20 @@ public final class RestartBench {
                 "-D" + EngineVariant.START_TIME_PROPERTY + "=" + firstRunStart(directory)));
         BenchResources.runWith(resources -> {
             MultiProcessCluster.Program onH2 =
-                    nodeArguments -> ChildJvms.command(directory, PROGRAMS.get(model), jvmOptions, nodeArguments);
+                    nodeArguments -> ChildJvms.command(directory, main, jvmOptions, nodeArguments);
             MultiProcessCluster.Program program =
                     postgres ? withPostgres(resources.open(PostgresServer::new), onH2) : onH2;
             MultiProcessCluster cluster = resources.open(() -> MultiProcessCluster.launch(directory, program));
-            RestartBench bench = new RestartBench(cluster, size.get(0));
+            RestartBench bench = new RestartBench(cluster, cases);
             bench.fill();
-            bench.measure(size.get(1));
-            if (model.equals("registration")) {
-                bench.measureTamperDetection(size.get(1));
+            bench.measure(rounds);
+            if (model == Model.REGISTRATION) {
+                bench.measureTamperDetection(rounds);
             }
             Optional<ApplicationNodeLauncher> application =
-                    ApplicationNodeLauncher.of(cluster).filter(any -> !postgres && model.equals("registration"));
+                    ApplicationNodeLauncher.of(cluster).filter(any -> !postgres && model == Model.REGISTRATION);
             if (application.isPresent()) {
-                bench.measure(application.get(), size.get(1));
+                bench.measure(application.get(), rounds);
             }
             for (int node = 0; node < MultiProcessCluster.NODES; node++) {
                 cluster.stop(node); // so that the next run need not rebuild its database
@@ -142,7 +133,6 @@ public final class RestartBench {
                     FailoverBench.measureFailover(cluster, leader, nextNode(leader), serial.incrementAndGet());
             killed[round] = timeStart(leader);
             System.out.printf(
-                    Locale.ROOT,
                     "round %d: start after a stop %.1f s, promotion %.1f s, start after a kill %.1f s%n",
                     round + 1,
                     stopped[round],
@@ -184,7 +174,6 @@ public final class RestartBench {
         double[] killed = new double[rounds];
         cluster.stop(node);
         System.out.printf(
-                Locale.ROOT,
                 "the whole application, with classes that the JVM has not kept yet: %.1f s%n",
                 application.coldStart(node));
         for (int round = 0; round < rounds; round++) {

@@ -5,7 +5,6 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.chancery.perf.Timing;
@@ -23,7 +22,6 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
     void run(List<Integer> counts) throws Exception {
         Memory first = measureMemory();
         out.printf(
-                Locale.ROOT,
                 "1 shard: a node has %.0f MB of heap in use, %.0f MB resident%n",
                 first.heap(),
                 first.resident());
@@ -31,7 +29,6 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
             grow(count);
             Memory now = measureMemory();
             out.printf(
-                    Locale.ROOT,
                     "%d shards: a node has %.0f MB of heap in use, %.0f MB resident; for each further shard %.0f and %.0f MB%n",
                     count,
                     now.heap(),
@@ -50,7 +47,6 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
             done += new ClientWorkload(CLIENTS).run(system, 2, stats).total();
         } while (!adding.isDone());
         out.printf(
-                Locale.ROOT,
                 "grown to %d shards in %.1f s, while people made %d transitions%n",
                 count,
                 adding.get(),

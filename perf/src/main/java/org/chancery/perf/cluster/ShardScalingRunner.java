@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -25,7 +24,7 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
     /** @param clients maps the number of shards to the total number of clients */
     void compare(List<Integer> counts, IntFunction<Integer> clients) throws IOException, InterruptedException {
         double idleCpu = measureIdleCpu();
-        out.printf(Locale.ROOT, "  at rest the nodes take %.0f %% of one processor%n", 100 * idleCpu);
+        out.printf("  at rest the nodes take %.0f %% of one processor%n", 100 * idleCpu);
         List<Row> rows = counts.stream()
                 .map(count -> new Row(count, new ThroughputStats(), new ArrayList<>(), new ArrayList<>()))
                 .toList();

@@ -6,10 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.chancery.perf.BenchArguments;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.faults.MultiProcessCluster;
-import org.chancery.perf.hosts.VirtualHosts;
 import org.chancery.perf.hosts.VirtualNetwork;
 
 /**
@@ -24,24 +22,11 @@ public final class ShardsBench {
 
     private ShardsBench() {}
 
-    /** Runs the benchmark. Exits with status 2 if this machine lacks a prerequisite. */
-    public static void run(String[] arguments) throws Exception {
-        List<Integer> size = BenchArguments.parse(
-                "shards [SHARDS [SECONDS of a block [ROUNDS [DELAY in ms [CLIENTS of a shard]]]]]",
-                arguments,
-                8,
-                15,
-                4,
-                25,
-                1);
-        VirtualHosts.findMissingPrerequisite().ifPresent(missing -> {
-            System.err.println("bench shards needs a network that it can delay: " + missing + ". Nothing was started.");
-            System.exit(2);
-        });
-        List<Integer> counts = Stream.iterate(1, count -> count <= size.get(0), count -> 2 * count)
+    public static void run(int shards, int seconds, int rounds, int delay, int clients) throws Exception {
+        List<Integer> counts = Stream.iterate(1, count -> count <= shards, count -> 2 * count)
                 .toList();
         BenchResources.runWith(
-                resources -> measure(resources, counts, size.get(1), size.get(2), size.get(3), size.get(4)));
+                resources -> measure(resources, counts, seconds, rounds, delay, clients));
     }
 
     private static void measure(

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -54,8 +53,8 @@ public final class ClusterFaultRunner {
 
     /** Logs with a timestamp, for correlation with the nodes' output. */
     private void log(String message, Object... details) {
-        out.printf(Locale.ROOT, "%tT ", ZonedDateTime.now());
-        out.printf(Locale.ROOT, message + "%n", details);
+        out.printf("%tT ", ZonedDateTime.now());
+        out.printf(message + "%n", details);
     }
 
     /**

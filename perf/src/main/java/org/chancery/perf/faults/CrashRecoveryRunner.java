@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -68,7 +67,6 @@ public final class CrashRecoveryRunner {
         }
         double seconds = Timing.secondsSince(start);
         out.printf(
-                Locale.ROOT,
                 "%d rounds, %s, %.0f s (%.1f s a round), %d faults%n",
                 crashes.values().stream().mapToInt(Integer::intValue).sum(),
                 crashes,

@@ -16,9 +16,9 @@ import org.chancery.ledger.LedgerEntry;
  *
  * @param transition the transition in the record being committed
  */
-record DeliveryCrashPoint(String transition, Step step) {
+public record DeliveryCrashPoint(String transition, Step step) {
 
-    static final List<DeliveryCrashPoint> ALL = Stream.of(
+    public static final List<DeliveryCrashPoint> ALL = Stream.of(
                     MessageDeliveryChecker.SENT, MessageDeliveryChecker.RECEIVED, MessageDeliveryChecker.DELIVERED)
             .flatMap(transition -> Stream.of(Step.BEFORE_PROPOSE, Step.AFTER_QUORUM)
                     .map(step -> new DeliveryCrashPoint(transition, step)))

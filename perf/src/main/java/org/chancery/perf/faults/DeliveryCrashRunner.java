@@ -14,7 +14,7 @@ import org.chancery.engine.gate.CommitFailpoints.Step;
  * Sends a cross-shard message for each crash point, on three processes with two shards. The two surviving nodes must
  * finish the delivery before the third is restarted.
  */
-final class DeliveryCrashRunner {
+public final class DeliveryCrashRunner {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final List<Integer> ALL_NODES =
@@ -46,7 +46,7 @@ final class DeliveryCrashRunner {
      *
      * @throws IOException if a message never arrives, or the number of crashed nodes is not exactly one
      */
-    static List<String> run(Path directory, List<DeliveryCrashPoint> crashPoints, PrintStream out)
+    public static List<String> run(Path directory, List<DeliveryCrashPoint> crashPoints, PrintStream out)
             throws IOException, InterruptedException {
         try (MultiProcessCluster cluster = MultiProcessCluster.launch(
                 directory, arguments -> ChildJvms.command(directory, DeliveryTestNode.class, arguments))) {

@@ -1,12 +1,10 @@
 package org.chancery.perf.faults;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.perf.SampleSummary;
 import org.chancery.perf.Timing;
@@ -16,19 +14,14 @@ import org.chancery.perf.Timing;
  * how long a task completion on another node takes right afterwards.
  */
 public final class FailoverBench {
-
-    private static final String DEFAULT_KILLS = "20";
     private static final int CLIENTS = 3;
     private static final int THINK_MILLIS = 400;
     private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
 
     private FailoverBench() {}
 
-    /** Runs the benchmark. Exits with status 1 on any lost or duplicated change, or incorrect response. */
-    public static void run(String[] arguments) throws Exception {
-        int kills = Integer.parseInt(arguments.length > 0 ? arguments[0] : DEFAULT_KILLS);
-        Path directory = Files.createTempDirectory("failover");
-        System.out.println("data and output in " + directory);
+    /** @return the violations; empty if there are none */
+    public static List<String> run(Path directory, int kills) throws Exception {
         List<Double> seconds;
         List<String> violations;
         ClientCallLog callLog = new ClientCallLog(directory.resolve("notebook"));
@@ -42,14 +35,13 @@ public final class FailoverBench {
         }
         SampleSummary summary = SampleSummary.of(seconds);
         System.out.printf(
-                Locale.ROOT,
                 "from a leader's kill to the next acknowledged completion: median %.1f s, worst %.1f s of %d%n",
                 summary.median(),
                 summary.max(),
                 seconds.size());
         System.out.println(violations.size() + " faults");
         violations.forEach(System.out::println);
-        System.exit(violations.isEmpty() ? 0 : 1);
+        return violations;
     }
 
     private static List<Double> runKills(MultiProcessCluster cluster, int kills, ClientCallLog callLog)
@@ -62,7 +54,7 @@ public final class FailoverBench {
             int node = (leader + 1 + kill % (MultiProcessCluster.NODES - 1)) % MultiProcessCluster.NODES;
             callLog.recordRequested(String.valueOf(kill));
             seconds.add(measureFailover(cluster, leader, node, kill));
-            System.out.printf(Locale.ROOT, "kill %d: %.2f s%n", kill + 1, seconds.getLast());
+            System.out.printf("kill %d: %.2f s%n", kill + 1, seconds.getLast());
             cluster.start(leader);
         }
         return seconds;

@@ -37,8 +37,7 @@ public final class BacktestBench {
 
     private BacktestBench() {}
 
-    public static void run(String[] arguments) throws Exception {
-        int cases = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 1_000;
+    public static void run(int cases) throws Exception {
         Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "backtest");
         System.out.println(MachineInfo.describe(directory));
         try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("bench.example/main", directory));

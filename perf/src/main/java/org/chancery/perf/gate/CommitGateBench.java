@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.fixtures.PostgresServer;
@@ -26,23 +25,15 @@ public final class CommitGateBench {
     private final int rounds;
     private final LoadBlockRunner blocks;
 
-    private CommitGateBench(int clients, int seconds, int rounds) {
+    /** @param seconds the length of a block */
+    public CommitGateBench(int clients, int seconds, int rounds) {
         this.clients = clients;
         this.seconds = seconds;
         this.rounds = rounds;
         this.blocks = new LoadBlockRunner(clients, seconds);
     }
 
-    /** Arguments: clients (8), seconds per block (10), rounds (5). */
-    public static void run(String[] arguments) throws Exception {
-        new CommitGateBench(argument(arguments, 0, 8), argument(arguments, 1, 10), argument(arguments, 2, 5)).run();
-    }
-
-    private static int argument(String[] arguments, int index, int fallback) {
-        return arguments.length > index ? Integer.parseInt(arguments[index]) : fallback;
-    }
-
-    private void run() throws Exception {
+    public void run() throws Exception {
         Path directory = Files.createTempDirectory("chancery-bench-gate");
         CommitStepTimer times = new CommitStepTimer();
         try (PostgresServer postgres = new PostgresServer();
@@ -86,7 +77,6 @@ public final class CommitGateBench {
                     rates.computeIfAbsent(variant, v -> new ArrayList<>()).add(rate);
                 }
                 System.out.printf(
-                        Locale.ROOT,
                         "  %s %-28s %7.1f transactions/s%n",
                         round == 0 ? "warm-up" : "round " + round,
                         variant.name(),
@@ -101,7 +91,6 @@ public final class CommitGateBench {
         double meanRate =
                 gated.stream().mapToDouble(Double::doubleValue).average().orElse(0);
         System.out.printf(
-                Locale.ROOT,
                 "a gated transaction takes %.2f ms for its client; of these %s%n",
                 1000.0 * clients / meanRate,
                 times.report());

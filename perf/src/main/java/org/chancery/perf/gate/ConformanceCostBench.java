@@ -10,7 +10,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -124,7 +123,6 @@ public final class ConformanceCostBench {
         }
         if (print) {
             System.out.printf(
-                    Locale.ROOT,
                     "  a judge that holds all cases: %.1f s, %.0f entries/s of processor time; it holds %d MB%n",
                     seconds,
                     size / seconds,
@@ -151,7 +149,6 @@ public final class ConformanceCostBench {
             long saveStart = System.nanoTime();
             attestor.save();
             System.out.printf(
-                    Locale.ROOT,
                     "  a witness, %s: stated after %.2f s (%.2f s of processor time, entries made and certificates"
                             + " signed); holds %d MB; state kept in %.0f ms, %.1f MB on the disk%n",
                     label,

@@ -3,6 +3,7 @@ package org.chancery.perf.gate;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerNodeConfig;
@@ -14,9 +15,8 @@ public final class RecordSizeBench {
 
     private RecordSizeBench() {}
 
-    /** Arguments: the number of cases (20), and a file for the last case's public parts, one per line. */
-    public static void run(String[] arguments) throws Exception {
-        int count = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 20;
+    /** @param file receives the last case's public parts, one per line. */
+    public static void run(int count, Optional<Path> file) throws Exception {
         Path directory = Files.createTempDirectory("chancery-bench-records");
         try (LedgerNode ledgerNode = LedgerNode.start(
                         LedgerNodeConfig.singleMachine("bench.chancery/records", directory.resolve("ledger")));
@@ -32,7 +32,7 @@ public final class RecordSizeBench {
                 load.runCase(0, serial);
             }
             RecordSizeReport.of(ledgerNode.ledger(), 0).print();
-            if (arguments.length > 1) {
+            if (file.isPresent()) {
                 StringBuilder parts = new StringBuilder();
                 for (Leaf leaf : ledgerNode
                         .ledger()
@@ -40,7 +40,7 @@ public final class RecordSizeBench {
                     parts.append(new String(leaf.publicPart(), StandardCharsets.UTF_8))
                             .append('\n');
                 }
-                Files.writeString(Path.of(arguments[1]), parts);
+                Files.writeString(file.get(), parts);
             }
         } finally {
             DataFiles.deleteRecursively(directory);

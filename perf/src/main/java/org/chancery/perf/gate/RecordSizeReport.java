@@ -3,7 +3,6 @@ package org.chancery.perf.gate;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -71,7 +70,6 @@ final class RecordSizeReport {
         sizes.forEach(RecordSizeReport::print);
         print("every transition of a case", transitions);
         System.out.printf(
-                Locale.ROOT,
                 "mean of these %.0f; %.0f %% are at most 1,024 bytes%n",
                 transitions.stream().mapToLong(Size::total).average().orElse(0),
                 100.0

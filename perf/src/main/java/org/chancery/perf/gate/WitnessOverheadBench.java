@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
@@ -75,7 +74,6 @@ public final class WitnessOverheadBench {
                 records = size - records;
             }
             System.out.printf(
-                    Locale.ROOT,
                     "  %s %s %.1f, %s %.1f transactions/s; judges %d records behind, caught up in %.1f s%n",
                     round == 0 ? "warm-up" : "round " + round,
                     on.name(),

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.perf.history.LinearizabilityChecker.Verdict;
@@ -32,18 +33,16 @@ public final class LinearizabilityBench {
         this.out = out;
     }
 
-    /** Runs the benchmark. Exits with status 1 if a verdict is wrong. */
-    public static void run(String[] arguments) throws IOException {
+    /** @return the histories with a wrong verdict */
+    public static List<String> run(Optional<Path> directory) throws IOException {
         LinearizabilityBench bench = new LinearizabilityBench(System.out);
         bench.checkDiagrams();
-        if (arguments.length > 0) {
-            bench.checkPublished(Path.of(arguments[0]));
+        if (directory.isPresent()) {
+            bench.checkPublished(directory.get());
         }
         System.out.println(bench.known + " histories of known verdict, " + bench.mismatches.size() + " judged wrongly");
         bench.mismatches.forEach(System.out::println);
-        if (!bench.mismatches.isEmpty()) {
-            System.exit(1);
-        }
+        return bench.mismatches;
     }
 
     /** @return the titles of the histories with an unexpected verdict */

@@ -6,10 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.chancery.ledger.raft.storage.DataFiles;
-import org.chancery.perf.BenchArguments;
 import org.chancery.perf.ChildProcesses;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.cluster.ApplicationNodeLauncher;
@@ -26,31 +25,22 @@ import org.chancery.perf.faults.ChildJvms;
  */
 public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
 
-    private static final String USAGE = "inbox [OPEN [CLOSED [SECONDS [DIR]]]]";
-    private static final int NUMERIC_ARGUMENTS = 3;
-
     /** With fewer open tasks, the clerks would run out of work. */
     private static final int OPEN_PER_SECOND = 10;
 
-    /** Runs the benchmark. Exits with status 2 if the arguments are invalid. */
-    public static void run(String[] arguments) throws Exception {
-        boolean keepDirectory = arguments.length == NUMERIC_ARGUMENTS + 1;
-        String[] numbers = Stream.of(arguments)
-                .limit(keepDirectory ? NUMERIC_ARGUMENTS : arguments.length)
-                .toArray(String[]::new);
-        List<Integer> sizes = BenchArguments.parse(USAGE, numbers, 100_000, 1_000_000, 180);
-        int minOpen = OPEN_PER_SECOND * (sizes.get(2) + PermitServiceFixture.CLERKS);
-        if (sizes.get(0) < minOpen) {
-            System.err.println("Nothing was started. For so long the clerks need " + minOpen + " open tasks.");
-            System.exit(2);
-        }
-        Path directory = keepDirectory
-                ? Files.createDirectories(Path.of(arguments[NUMERIC_ARGUMENTS]).toAbsolutePath())
+    public static int minOpenTasks(int seconds) {
+        return OPEN_PER_SECOND * (seconds + PermitServiceFixture.CLERKS);
+    }
+
+    /** @param kept a directory that keeps the data for later runs */
+    public static void run(int open, int closed, int seconds, Optional<Path> kept) throws Exception {
+        Path directory = kept.isPresent()
+                ? Files.createDirectories(kept.get().toAbsolutePath())
                 : Files.createTempDirectory("chancery-bench-inbox");
         System.out.println(MachineInfo.describe(directory));
         new InboxBench(Path.of(System.getProperty(ApplicationNodeLauncher.JAR_PROPERTY)), List.of(), directory)
-                .measure(sizes.get(0), sizes.get(1), sizes.get(2), System.out::println);
-        if (!keepDirectory) {
+                .measure(open, closed, seconds, System.out::println);
+        if (kept.isEmpty()) {
             DataFiles.deleteRecursively(directory);
         }
     }

@@ -8,7 +8,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
@@ -58,13 +57,13 @@ record InboxDataset(Path data, int open, int closed) {
             loader.loadOpenTasks(open);
             closedTasks.join();
             System.out.printf(
-                    Locale.ROOT, "%,d open and %,d closed tasks: %.0f s%n", open, closed, Timing.secondsSince(start));
+                    "%,d open and %,d closed tasks: %.0f s%n", open, closed, Timing.secondsSince(start));
             IntegrityService.Status status = engine.integrity().check(INTEGRITY_CHECK_TIMEOUT);
             if (status.checked().isEmpty() || !status.isConsistent()) {
                 throw new IOException("the database in " + data + " is not what its ledger says: " + status);
             }
             System.out.printf(
-                    Locale.ROOT, "%,d rows are what the ledger says: %.0f s%n", status.rows(), Timing.secondsSince(start));
+                    "%,d rows are what the ledger says: %.0f s%n", status.rows(), Timing.secondsSince(start));
         }
         ClerkAccounts.write(data);
         Files.createFile(completeMarker);

@@ -37,7 +37,7 @@ final class AppendThroughputBench {
     void run() throws IOException, InterruptedException {
         System.out.printf(
                 "APPENDS of %d bytes with fsync, blocks of %d s in turn, %d rounds after one for warming up%n",
-                options.bytes(), options.seconds(), options.rounds());
+                options.bytes, options.seconds, options.rounds);
         try (LedgerNode ledgerNode = LedgerNode.start(new LedgerNodeConfig(
                 "bench.chancery/ledger",
                 Files.createDirectories(directory.resolve("ours")),
@@ -45,11 +45,11 @@ final class AppendThroughputBench {
                 Duration.ofSeconds(60),
                 0))) {
             Map<String, AppendTarget> targets = new LinkedHashMap<>();
-            targets.put(CHANCERY, new LedgerTarget(ledgerNode.ledger(), options.bytes()));
+            targets.put(CHANCERY, new LedgerTarget(ledgerNode.ledger(), options.bytes));
             System.out.println(
                     "  ours: voters in this process, TLS between them, appended by callers that wait, each on a virtual"
                             + " thread in the process of the leader; every voter also keeps the tree and signs checkpoints");
-            Optional<Path> program = EtcdCluster.findExecutable(options.etcd());
+            Optional<Path> program = EtcdCluster.findExecutable(options.etcd);
             if (program.isEmpty()) {
                 System.out.println("  etcd is not here: install Debian's etcd-server (or unpack it and say etcd=FILE)");
                 compare(targets);
@@ -64,7 +64,7 @@ final class AppendThroughputBench {
                 try {
                     for (int connections : CONNECTIONS) {
                         EtcdTarget client =
-                                new EtcdTarget(cluster.leaderPort().orElseThrow(), connections, options.bytes());
+                                new EtcdTarget(cluster.leaderPort().orElseThrow(), connections, options.bytes);
                         clients.add(client);
                         targets.put(
                                 "etcd, " + connections + (connections == 1 ? " connection" : " connections"), client);
@@ -81,12 +81,12 @@ final class AppendThroughputBench {
 
     private void compare(Map<String, AppendTarget> targets) throws InterruptedException {
         Map<Integer, Map<String, List<Double>>> rates = new LinkedHashMap<>();
-        for (int outstanding : options.outstanding()) {
+        for (int outstanding : options.outstanding) {
             Map<String, List<Double>> rate = rates.computeIfAbsent(outstanding, n -> new LinkedHashMap<>());
-            for (int round = 0; round <= options.rounds(); round++) {
+            for (int round = 0; round <= options.rounds; round++) {
                 for (Map.Entry<String, AppendTarget> target : targets.entrySet()) {
                     AppendTarget.Block block =
-                            target.getValue().run(outstanding, TimeUnit.SECONDS.toNanos(options.seconds()));
+                            target.getValue().run(outstanding, TimeUnit.SECONDS.toNanos(options.seconds));
                     if (round > 0) {
                         rate.computeIfAbsent(target.getKey(), name -> new ArrayList<>())
                                 .add(block.perSecond());
@@ -115,7 +115,7 @@ final class AppendThroughputBench {
 
     /** Reports our rate at the highest concurrency divided by etcd's best rate at any concurrency, paired by round. */
     private void reportBest(Map<Integer, Map<String, List<Double>>> rates) {
-        int maxOutstanding = options.outstanding().getLast();
+        int maxOutstanding = options.outstanding.getLast();
         List<Double> best = rates.values().stream()
                 .map(AppendThroughputBench::bestOfEtcd)
                 .max((a, b) -> Double.compare(median(a), median(b)))

@@ -12,32 +12,23 @@ public final class LedgerBench {
 
     private LedgerBench() {}
 
-    public static void run(String[] arguments) throws Exception {
-        LedgerBenchOptions options;
-        try {
-            options = LedgerBenchOptions.parse(arguments);
-        } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage());
-            System.err.println(LedgerBenchOptions.USAGE);
-            System.exit(2);
-            return;
-        }
-        Path directory = Files.createTempDirectory(options.directory(), "chancery-bench-ledger");
+    public static void run(LedgerBenchOptions options) throws Exception {
+        Path directory = Files.createTempDirectory(options.directory, "chancery-bench-ledger");
         try {
             System.out.println(MachineInfo.describe(directory));
-            System.out.println("order of what follows: " + options.parts());
-            for (LedgerBenchOptions.Part part : options.parts()) {
+            System.out.println("order of what follows: " + options.parts);
+            for (LedgerBenchOptions.Part part : options.parts) {
                 System.out.println();
                 switch (part) {
-                    case APPENDS -> new AppendThroughputBench(options, directory.resolve("race")).run();
+                    case APPENDS -> new AppendThroughputBench(options, directory.resolve("appends")).run();
                     case STORE -> new LogStoreBench(options, directory.resolve("store")).run();
                     case SIDE -> new SideLedgerBench(options, directory.resolve("side")).run();
                     case VERIFY -> new ReceiptVerificationBench(directory.resolve("verify")).run();
-                    case JUDGES ->
+                    case CONFORMANCE ->
                         ConformanceCostBench.run(
-                                directory.resolve("judges"), options.leaves().getFirst());
+                                directory.resolve("conformance"), options.leaves().getFirst());
                     case WITNESSES ->
-                        WitnessOverheadBench.run(directory.resolve("witnesses"), options.seconds(), options.rounds());
+                        WitnessOverheadBench.run(directory.resolve("witnesses"), options.seconds, options.rounds);
                 }
             }
         } finally {

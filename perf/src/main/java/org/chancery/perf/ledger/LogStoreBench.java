@@ -43,7 +43,6 @@ final class LogStoreBench {
     void run() throws IOException {
         long maxLeaves = options.leaves().getLast();
         System.out.printf(
-                Locale.ROOT,
                 "STORE of one voter, leaves of %d + %d bytes; needs about %.1f GB in %s, deleted afterwards%n",
                 PUBLIC_BYTES,
                 PRIVATE_BYTES,
@@ -70,7 +69,6 @@ final class LogStoreBench {
                 store.append(id, 1, i, publicPart(i), privatePart);
                 if ((i + 1) % PROGRESS_INTERVAL == 0) {
                     System.out.printf(
-                            Locale.ROOT,
                             "  filled to %,d, %.0f leaves/s%n",
                             i + 1,
                             (i + 1 - from) * 1e9 / (System.nanoTime() - start));
@@ -97,7 +95,6 @@ final class LogStoreBench {
         double cold = dropPageCache() ? openMillis(leaves) : -1;
         LongSummaryStatistics files = fileSizes();
         System.out.printf(
-                Locale.ROOT,
                 "%,d leaves (%,d files, %.2f GB): opened in %s ms with its files in memory%s%n",
                 leaves,
                 files.getCount(),
@@ -158,7 +155,6 @@ final class LogStoreBench {
             }
             double[] sizes = hashes.stream().mapToDouble(n -> n * Hash.LENGTH).toArray();
             System.out.printf(
-                    Locale.ROOT,
                     "%,d leaves, %,d random leaves: inclusion proof made in %.3f ms (99 %% within %.3f, all within %.3f),"
                             + " %s bytes; consistency proof in %.3f ms (99 %% within %.3f); every one verified%n",
                     leaves,

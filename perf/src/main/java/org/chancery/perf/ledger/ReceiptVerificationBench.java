@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.ledger.AppendResult;
@@ -50,7 +49,6 @@ final class ReceiptVerificationBench {
         byte[] file = Files.readAllBytes(receipt);
         LatencyHistogram times = timeVerification(new ReceiptVerifier(List.of(key), policy), file);
         System.out.printf(
-                Locale.ROOT,
                 "VERIFY a receipt of %d bytes, two witnesses asked for by policy: checked in %.3f ms (99 %% within %.3f)%n",
                 file.length,
                 times.percentile(0.5),

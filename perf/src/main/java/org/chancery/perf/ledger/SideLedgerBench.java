@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -45,10 +44,10 @@ final class SideLedgerBench {
                     .filter(side -> side.writableTerm().isPresent())
                     .isPresent());
             Ledger side = main.sideLedgers().ledger(NAME).orElseThrow();
-            double[] rates = new double[options.rounds()];
-            double[] idleMillis = new double[options.rounds()];
-            double[] loadedMillis = new double[options.rounds()];
-            for (int round = -1; round < options.rounds(); round++) { // the first round is a warm-up
+            double[] rates = new double[options.rounds];
+            double[] idleMillis = new double[options.rounds];
+            double[] loadedMillis = new double[options.rounds];
+            for (int round = -1; round < options.rounds; round++) { // the first round is a warm-up
                 double quiet = measureLatency(main).percentile(0.5);
                 LatencyHistogram[] latencies = new LatencyHistogram[1];
                 Thread writer = Thread.ofPlatform().start(() -> latencies[0] = measureLatency(main));
@@ -61,7 +60,6 @@ final class SideLedgerBench {
                 }
             }
             System.out.printf(
-                    Locale.ROOT,
                     "SIDE ledger, readings of %d bytes, %,d at a time: %s a second; an append to the main ledger takes %s ms"
                             + " meanwhile, %s ms without (medians)%n",
                     READING_BYTES,
@@ -75,7 +73,7 @@ final class SideLedgerBench {
     private double measureThroughput(Ledger side) {
         long term = side.writableTerm().orElseThrow();
         long start = System.nanoTime();
-        long deadline = start + TimeUnit.SECONDS.toNanos(options.seconds());
+        long deadline = start + TimeUnit.SECONDS.toNanos(options.seconds);
         long appended = 0;
         while (System.nanoTime() < deadline) {
             List<LedgerEntry> readings = Stream.generate(() -> LedgerTarget.randomEntry(READING_BYTES))
@@ -90,9 +88,9 @@ final class SideLedgerBench {
     private LatencyHistogram measureLatency(Ledger main) {
         long term = main.writableTerm().orElseThrow();
         LatencyHistogram latencies = new LatencyHistogram();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.seconds());
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.seconds);
         for (long now = System.nanoTime(); now < deadline; now = System.nanoTime()) {
-            main.append(LedgerTarget.randomEntry(options.bytes()), term);
+            main.append(LedgerTarget.randomEntry(options.bytes), term);
             latencies.record(System.nanoTime() - now);
         }
         return latencies;

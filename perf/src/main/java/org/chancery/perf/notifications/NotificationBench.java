@@ -18,7 +18,6 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.raft.storage.DataFiles;
-import org.chancery.perf.BenchArguments;
 import org.chancery.perf.EmbeddedApplication;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.MachineInfo;
@@ -50,17 +49,16 @@ public final class NotificationBench {
 
     private NotificationBench() {}
 
-    public static void run(String[] arguments) throws Exception {
-        List<Integer> sizes = BenchArguments.parse("notices [BURST [MILLIS]]", arguments, 500, 1_000);
+    public static void run(int burst, int mailMillis) throws Exception {
         Path directory = Files.createTempDirectory("chancery-bench-notices");
         System.out.println(MachineInfo.describe(directory));
         NotificationBench bench = new NotificationBench();
-        try (FakeSmtpServer smtp = new FakeSmtpServer(Duration.ofMillis(sizes.get(1)), bench::onMail);
+        try (FakeSmtpServer smtp = new FakeSmtpServer(Duration.ofMillis(mailMillis), bench::onMail);
                 EmbeddedApplication application = startApplication(directory, smtp.port())) {
             bench.prepare(application.bean(Engine.class));
-            System.out.printf("The mail server takes %d ms over each message; the aim is 60 s%n", sizes.get(1));
+            System.out.printf("The mail server takes %d ms over each message; the aim is 60 s%n", mailMillis);
             bench.measureSequential();
-            bench.measureBurst(sizes.get(0));
+            bench.measureBurst(burst);
         } finally {
             DataFiles.deleteRecursively(directory);
         }
