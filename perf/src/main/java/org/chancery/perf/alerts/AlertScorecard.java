@@ -109,7 +109,7 @@ final class AlertScorecard {
                         alert -> alert.rule() + " for "
                                 + findEpisode(alert)
                                         .map(it -> it.kind().label())
-                                        .orElse("nothing of its own"),
+                                        .orElse("no episode"),
                         TreeMap::new,
                         counting()));
     }
@@ -121,10 +121,10 @@ final class AlertScorecard {
                 "episodes",
                 "found",
                 "alerts",
-                "right",
+                "correct",
                 "precision",
                 "recall",
-                "minutes to detect: median, most");
+                "minutes to detect: median, max");
         for (RuleScore score : scores()) {
             List<Long> delays = score.delays();
             out.printf(
@@ -141,9 +141,9 @@ final class AlertScorecard {
                             : "%.1f, %.1f".formatted(delays.get(delays.size() / 2) / 60.0, delays.getLast() / 60.0));
         }
         missed().forEach((kind, count) -> out.printf("missed: %s, %d of %d%n", kind.label(), count, count(kind)));
-        falsePositives().forEach((what, count) -> out.printf("wrong: %s, %d%n", what, count));
+        falsePositives().forEach((what, count) -> out.printf("false positive: %s, %d%n", what, count));
         out.printf(
-                "%d episodes wanted no alert%n",
+                "%d episodes expected no alert%n",
                 episodes.stream().filter(it -> it.kind().rule.isEmpty()).count());
     }
 

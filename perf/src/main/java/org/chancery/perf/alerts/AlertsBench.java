@@ -36,7 +36,7 @@ public final class AlertsBench {
                 days, seed, devices, result.readings());
         result.score().print(System.out);
         System.out.printf(
-                "Quality and watch took %.2f µs of processor time a reading: %.1f %% of a core at 10,000 a second%n",
+                "Quality checks and rules took %.2f µs of CPU time per reading: %.1f %% of a core at 10,000 a second%n",
                 result.nanos() / 1e3 / result.readings(), result.nanos() / 1e3 / result.readings());
     }
 

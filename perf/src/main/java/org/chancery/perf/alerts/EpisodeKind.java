@@ -47,10 +47,10 @@ enum EpisodeKind {
     CLOCK_SYNCS_LATE("", Target.ANY, 3, 1, 2, 0, 0),
     DEVICE_DIES("silent", Target.ANY, 4, 30, 240, 0, 0),
     DEVICE_REBOOTS("", Target.ANY, 8, 2, 20, 0, 0),
-    OUTAGE(AlertScorecard.OUTAGE, Target.TOWN, 0.4, 30, 60, 0, 0);
+    OUTAGE(AlertScorecard.OUTAGE, Target.CITY, 0.4, 30, 60, 0, 0);
 
     enum Target {
-        TOWN,
+        CITY,
         CORRIDOR,
         DISTRICT,
         LAMP_AT_NIGHT,

@@ -12,7 +12,7 @@ record LabelledEpisode(EpisodeKind kind, String subject, long from, long until, 
 
     static final int HOUR = 3_600;
     static final int DAY = 24 * HOUR;
-    static final String WHOLE_CITY = "town";
+    static final String WHOLE_CITY = "city";
 
     /** Separates episodes of one subject, so that each alert can be attributed to one. */
     private static final int MIN_GAP_SECONDS = HOUR / 2;
@@ -65,7 +65,7 @@ record LabelledEpisode(EpisodeKind kind, String subject, long from, long until, 
 
     private static List<String> subjects(List<CityEntity> city, EpisodeKind.Target target) {
         Predicate<CityEntity> filter = switch (target) {
-            case TOWN -> entity -> false;
+            case CITY -> entity -> false;
             case CORRIDOR -> hasType(CityVocabulary.CORRIDOR);
             case DISTRICT -> hasType(CityVocabulary.DISTRICT);
             case LAMP_AT_NIGHT, LAMP_BY_DAY -> hasType(CityVocabulary.LAMP);
@@ -75,7 +75,7 @@ record LabelledEpisode(EpisodeKind kind, String subject, long from, long until, 
             case STATION -> hasType(CityVocabulary.AIR_STATION);
             case ANY -> entity -> entity.value(CityVocabulary.PERIOD).isPresent();
         };
-        return target == EpisodeKind.Target.TOWN
+        return target == EpisodeKind.Target.CITY
                 ? List.of(WHOLE_CITY)
                 : city.stream().filter(filter).map(CityEntity::id).toList();
     }

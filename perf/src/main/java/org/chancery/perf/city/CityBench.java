@@ -145,7 +145,7 @@ public final class CityBench {
                         .findFirst();
         List<ConformanceFinding> findings = scenario.conformanceFindings();
         System.out.printf(
-                "  alert after %d s, first order confirmed after %s s; %d of %d orders read back (%s)%n",
+                "  alert after %d s, first command confirmed after %s s; %d of %d commands confirmed (%s)%n",
                 scenario.elapsedAt(jam.raised()).toSeconds(),
                 finalStages.stream()
                         .findFirst()
@@ -155,7 +155,7 @@ public final class CityBench {
                 finalStages.size(),
                 finalStages.stream().map(DeviceCommand::value).distinct().collect(Collectors.joining(", ")));
         System.out.printf(
-                "  %s: %d records; %s; the judge objects to %s%n",
+                "  %s: %d records; %s; conformance findings: %s%n",
                 number,
                 scenario.engine().cases().auditTrail(ClosedLoopRun.AUDITOR, number).stream()
                         .map(CaseService.Step::leaf)
@@ -171,7 +171,7 @@ public final class CityBench {
                                                 published.baseline().orElse(Double.NaN),
                                                 published.leaf()))
                         .orElse("no effect published"),
-                findings.isEmpty() ? "nothing" : findings);
+                findings.isEmpty() ? "none" : findings);
         return confirmed > 0 && confirmed == finalStages.size() && effect.isPresent() && findings.isEmpty();
     }
 
@@ -200,10 +200,10 @@ public final class CityBench {
                             .count()
                     + scenario.jams().count();
             System.out.printf(
-                    "Seed %d, calm, four devices lie: alerts %s; %d about traffic or air%n",
+                    "Seed %d, calm, four faulty devices: alerts %s; %d about traffic or air%n",
                     seed, raisedRules(scenario), actions);
             Set<String> reasons = Set.of("spoofed", "replayed", "clock-shifted", "stuck");
-            checkTarget(actions == 0 && raisedRules(scenario).containsAll(reasons), seed, "lies");
+            checkTarget(actions == 0 && raisedRules(scenario).containsAll(reasons), seed, "faulty devices");
         }
     }
 
@@ -221,17 +221,17 @@ public final class CityBench {
             Optional<DeviceCommand> command = Optional.ofNullable(
                     scenario.readModel().now().desired(signal).get(CityVocabulary.PROGRAMME));
             System.out.printf(
-                    "Seed %d, congested, a signal refuses: %s; the case stands at %s; %d inspection opened%n",
+                    "Seed %d, congested, a signal rejects commands: %s; the case is at %s; %d inspection opened%n",
                     seed,
                     command.map(last -> last.stage() + " (" + last.reason() + ")")
-                            .orElse("no order"),
+                            .orElse("no command"),
                     scenario.openCases("ctt")
                             .flatMap(open -> open.tokens().stream())
                             .toList(),
                     scenario.openCases("iot")
                             .filter(open -> open.subject().equals(signal))
                             .count());
-            checkTarget(handedOver.getAsBoolean(), seed, "refusal");
+            checkTarget(handedOver.getAsBoolean(), seed, "rejected command");
         }
     }
 

@@ -126,7 +126,7 @@ public final class IngestBench {
         IngestLoadGenerator.Result stage = load.send(rate, duration);
         sent += stage.readings();
         System.out.printf(
-                "%,7d readings/s offered, %,7.0f committed; a publish acknowledged after %.0f ms, 99 %% within %.0f ms%n",
+                "%,7d readings/s offered, %,7.0f committed; a publish acknowledged after %.0f ms, p99 %.0f ms%n",
                 rate,
                 stage.perSecond(),
                 stage.ackLatencies().percentile(0.5),
@@ -136,7 +136,7 @@ public final class IngestBench {
 
     private void reportLatency(String label, LatencyHistogram times, int targetSeconds) {
         System.out.printf(
-                "  breach %-23s %d of %d; median %.0f ms, p99 %.0f ms (the aim is %d s)%n",
+                "  breach %-23s %d of %d; median %.0f ms, p99 %.0f ms (the target is %d s)%n",
                 label + ":", times.count(), BREACHES, times.percentile(0.5), times.percentile(0.99), targetSeconds);
         checkTarget(times.count() == BREACHES && times.percentile(0.99) < targetSeconds * 1_000, "breach " + label);
     }
@@ -159,7 +159,7 @@ public final class IngestBench {
                                 .size())
                 .count();
         System.out.printf(
-                "%,d sent, %,d committed, %d told as faults; the history of %d of 100 devices is whole%n",
+                "%,d sent, %,d committed, %d reported as faults; the history of %d of 100 devices is complete%n",
                 sent, status.readings(), status.faults(), complete);
         checkTarget(sent == status.readings() && complete == 100, "nothing lost");
     }

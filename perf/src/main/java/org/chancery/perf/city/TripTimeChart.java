@@ -38,10 +38,10 @@ final class TripTimeChart {
         int top = (int) Math.ceil(highest / 4) * 4;
         return """
                 <svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 900 340' font-family='sans-serif' font-size='13'>
-                <title>Minutes that a trip takes, by the minute in which it sets out</title>
+                <title>Trip time in minutes, by minute of departure</title>
                 <rect width='900' height='340' fill='white'/>
-                %s%s<text x='50' y='330'>Minutes of a trip, by the minute in which it sets out. Seeds: %d.
-                <tspan fill='%s'>- - without action</tspan> <tspan fill='%s'>— with the city's own case</tspan></text>
+                %s%s<text x='50' y='330'>Trip time in minutes, by minute of departure. Seeds: %d.
+                <tspan fill='%s'>- - without action</tspan> <tspan fill='%s'>— with traffic relief</tspan></text>
                 </svg>
                 """.formatted(
                         panel(50, "Along the corridor", TripType.CORRIDOR, top),

@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 final class BenchResources implements AutoCloseable {
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
-    private final Thread shutdownHook = new Thread(this::abort, "belongings-end");
+    private final Thread shutdownHook = new Thread(this::abort, "bench-cleanup");
     private volatile boolean aborted;
 
     BenchResources() {
@@ -21,7 +21,7 @@ final class BenchResources implements AutoCloseable {
     /** Opens a resource and registers it for closing. */
     synchronized <T extends AutoCloseable> T open(Callable<T> factory) throws Exception {
         if (aborted) {
-            throw new IllegalStateException("the run was broken off");
+            throw new IllegalStateException("the run was aborted");
         }
         T resource = factory.call();
         opened.push(resource);
@@ -60,7 +60,7 @@ final class BenchResources implements AutoCloseable {
             try {
                 resource.close();
             } catch (Exception e) {
-                System.err.println("Something that this run began could not be taken away: " + e);
+                System.err.println("Could not close a resource of this run: " + e);
             }
         }
     }

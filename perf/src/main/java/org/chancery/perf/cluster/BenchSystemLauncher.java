@@ -58,7 +58,7 @@ final class BenchSystemLauncher {
             server.requireSynchronousReplicas(replicas);
         }
         Path data = Files.createDirectories(directory.resolve("operaton-" + replicas));
-        Path socket = directory.resolve("operaton-" + replicas + ".line");
+        Path socket = directory.resolve("operaton-" + replicas + ".sock");
         Path output = directory.resolve("operaton-" + replicas + ".out");
         List<String> command = command(List.of(data.toString(), socket.toString(), server.url("postgres")));
         Process engine = ChildProcesses.start(new ProcessBuilder(command), output);

@@ -23,7 +23,7 @@ record BenchTarget(String name, List<Path> sockets, List<Long> pids) {
         NodeResponse response =
                 NodeResponse.parse(UnixSocketRpc.call(sockets.get(client % sockets.size()), request, TIMEOUT));
         if (!response.isSuccess()) {
-            throw new IOException(name + " refused '" + request + "': " + response.text());
+            throw new IOException(name + " rejected '" + request + "': " + response.text());
         }
         return response.text();
     }

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** A client's action on a case. All except finding a task are transitions. */
 enum ClientAction {
-    FILE,
+    SUBMIT,
     FIND,
     CLAIM,
     COMPLETE;

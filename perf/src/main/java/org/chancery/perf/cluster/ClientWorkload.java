@@ -75,7 +75,7 @@ final class ClientWorkload {
             do { // at least one case, even if the machine stalled for the whole of a short block
                 long serial = nextSerial();
                 String caseNumber = send(
-                        ClientAction.FILE,
+                        ClientAction.SUBMIT,
                         serial + " " + assignments.get(number).division());
                 for (int step = 0; step < RegistrationWorkload.TASKS; step++) {
                     String task = send(ClientAction.FIND, step + " " + caseNumber);

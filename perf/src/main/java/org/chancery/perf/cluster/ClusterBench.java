@@ -58,7 +58,7 @@ public final class ClusterBench {
                 launcher.startCluster(),
                 launcher.startOperaton("Operaton on PostgreSQL", 0),
                 launcher.startOperaton("Operaton on PostgreSQL with " + REPLICAS + " replicas", REPLICAS));
-        out.printf("%d clients, %d rounds of blocks of %d s in turn%n", clients, rounds, seconds);
+        out.printf("%d clients, %d rounds of alternating %d s blocks%n", clients, rounds, seconds);
         List<ThroughputStats> stats =
                 Stream.generate(ThroughputStats::new).limit(systems.size()).toList();
         ClientWorkload workload = new ClientWorkload(clients);
@@ -74,7 +74,7 @@ public final class ClusterBench {
                 stats.get(index).add(block);
                 executed += index == 0 ? block.total() : 0;
                 out.printf(
-                        "  round %d %-44s %7.1f transitions/s, %5.1f ms of a processor for each%n",
+                        "  round %d %-44s %7.1f transitions/s, %5.1f ms of CPU time each%n",
                         round,
                         systems.get(index).name(),
                         block.perSecond(),
@@ -104,6 +104,6 @@ public final class ClusterBench {
             }
             Thread.sleep(20);
         }
-        throw new IOException(cluster.name() + ": no node stands by");
+        throw new IOException(cluster.name() + ": no node is a standby");
     }
 }

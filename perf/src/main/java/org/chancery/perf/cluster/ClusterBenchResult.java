@@ -38,7 +38,7 @@ record ClusterBenchResult(List<BenchTarget> systems, List<ThroughputStats> stats
     void print(PrintStream out) {
         out.printf("%n%-44s %22s", "", "transitions/s");
         Stream.of(ClientAction.values()).forEach(action -> out.printf(" %15s", action.wireName()));
-        out.printf(" %26s%n", "processor ms/transition");
+        out.printf(" %26s%n", "CPU ms/transition");
         for (int i = 0; i < systems.size(); i++) {
             ThroughputStats systemStats = stats.get(i);
             out.printf(
@@ -50,10 +50,10 @@ record ClusterBenchResult(List<BenchTarget> systems, List<ThroughputStats> stats
                             .collect(Collectors.joining()),
                     systemStats.cpuMillis());
         }
-        out.println("medians with their range over the rounds; of acts, median / 99 % within, in ms");
+        out.println("medians and ranges over the rounds; for actions, p50 / p99 in ms");
         for (int i = 1; i < systems.size(); i++) {
             out.printf(
-                    "%s ÷ %s, round by round: %s; the aim is %s%n",
+                    "%s ÷ %s, round by round: %s; the target is %s%n",
                     systems.getFirst().name(),
                     systems.get(i).name(),
                     stats.getFirst().ratioTo(stats.get(i)),
@@ -61,7 +61,7 @@ record ClusterBenchResult(List<BenchTarget> systems, List<ThroughputStats> stats
         }
         out.printf(
                 "a node without a database replays %s transitions/s, %.1f times as fast as the cluster executed them; the"
-                        + " aim is %.0f%n",
+                        + " target is %.0f%n",
                 replayRate,
                 replayToExecutionRatio(),
                 REPLAY_TARGET);

@@ -34,7 +34,7 @@ record JitWarmUp(int seconds, Duration maxDuration, PrintStream out) {
             compiling = (compilationSeconds(system) - before) / Timing.secondsSince(from);
         } while (compiling > MAX_COMPILING_SHARE && System.nanoTime() - start < maxDuration.toNanos());
         out.printf(
-                "  %s was warmed up for %.0f s; at last %.1f transitions/s, and compilers at work %.0f %% of the time%n",
+                "  %s was warmed up for %.0f s; last block %.1f transitions/s, JIT compiling %.0f %% of the time%n",
                 system.name(),
                 Timing.secondsSince(start),
                 block.perSecond(),

@@ -101,7 +101,7 @@ public record LoadTestNode(RegistrationWorkload load, Function<String[], String>
 
     private String execute(String[] request) {
         return switch (request[0]) {
-            case "file" -> load.submit(parseInt(request[1]), Long.parseLong(request[2]), request[3]);
+            case "submit" -> load.submit(parseInt(request[1]), Long.parseLong(request[2]), request[3]);
             case "find" -> load.findInInbox(parseInt(request[1]), parseInt(request[2]), request[3]);
             case "find-in-case" -> load.findInCase(parseInt(request[1]), parseInt(request[2]), request[3]);
             case "claim" -> {

@@ -100,7 +100,7 @@ public final class RestartBench {
 
     /** Returns the start time of the first run in this directory, so that the nodes' clock never goes back. */
     private static String firstRunStart(Path directory) throws IOException {
-        Path file = directory.resolve("begun");
+        Path file = directory.resolve("start-time");
         if (!Files.exists(file)) {
             Files.writeString(file, Instant.now().toString());
         }
@@ -141,9 +141,9 @@ public final class RestartBench {
         }
         awaitAgreement();
         System.out.printf(
-                "%d open cases, nodes without console; seconds, medians with their range%n"
-                        + "from a process's start to serving, after a stop: %s, after kill -9: %s; the aim is 30%n"
-                        + "from a leader's kill to the next acknowledged completion: %s; the aims are 2, and 5 at worst%n",
+                "%d open cases, nodes without console; seconds, medians and ranges%n"
+                        + "from a process's start to serving, after a stop: %s, after kill -9: %s; the target is 30%n"
+                        + "from a leader's kill to the next acknowledged completion: %s; the targets are 2, and 5 at worst%n",
                 openCases(0), SampleSummary.of(stopped), SampleSummary.of(killed), SampleSummary.of(promoted));
     }
 
@@ -156,7 +156,7 @@ public final class RestartBench {
             detected[round] = timeUntilDetected(node, 1, "1");
             timeUntilDetected(node, -1, "0");
         }
-        System.out.printf("from changing a row by hand to the alarm: %s; the aim is 60%n", SampleSummary.of(detected));
+        System.out.printf("from editing a row directly to its detection: %s; the target is 60%n", SampleSummary.of(detected));
     }
 
     private double timeUntilDetected(int node, int change, String rows) throws IOException, InterruptedException {
@@ -174,7 +174,7 @@ public final class RestartBench {
         double[] killed = new double[rounds];
         cluster.stop(node);
         System.out.printf(
-                "the whole application, with classes that the JVM has not kept yet: %.1f s%n",
+                "the whole application, without a class data archive: %.1f s%n",
                 application.coldStart(node));
         for (int round = 0; round < rounds; round++) {
             cluster.stop(node);
@@ -183,7 +183,7 @@ public final class RestartBench {
             killed[round] = application.start(node);
         }
         System.out.printf(
-                "the whole application from its start to being ready, after a stop: %s, after kill -9: %s; the aim is 30%n",
+                "the whole application from its start to being ready, after a stop: %s, after kill -9: %s; the target is 30%n",
                 SampleSummary.of(stopped), SampleSummary.of(killed));
     }
 

@@ -47,7 +47,7 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
             done += new ClientWorkload(CLIENTS).run(system, 2, stats).total();
         } while (!adding.isDone());
         out.printf(
-                "grown to %d shards in %.1f s, while people made %d transitions%n",
+                "grown to %d shards in %.1f s, while clients made %d transitions%n",
                 count,
                 adding.get(),
                 done);
@@ -63,9 +63,9 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
         for (int shard = cluster.shards().size(); shard < count; shard++) {
             cluster.addShard("s" + shard, SyntheticDivisions.forShard(shard));
             String number =
-                    system.send(0, "file 0 " + ClientWorkload.nextSerial() + " " + SyntheticDivisions.forShard(shard));
+                    system.send(0, "submit 0 " + ClientWorkload.nextSerial() + " " + SyntheticDivisions.forShard(shard));
             if (!number.endsWith("-S" + shard)) {
-                throw new IOException(number + " was not filed in the shard s" + shard + "; nothing would be measured");
+                throw new IOException(number + " was not started in shard s" + shard + "; nothing would be measured");
             }
         }
         return Timing.secondsSince(start);

@@ -24,7 +24,7 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
     /** @param clients maps the number of shards to the total number of clients */
     void compare(List<Integer> counts, IntFunction<Integer> clients) throws IOException, InterruptedException {
         double idleCpu = measureIdleCpu();
-        out.printf("  at rest the nodes take %.0f %% of one processor%n", 100 * idleCpu);
+        out.printf("  idle nodes use %.0f %% of one CPU%n", 100 * idleCpu);
         List<Row> rows = counts.stream()
                 .map(count -> new Row(count, new ThroughputStats(), new ArrayList<>(), new ArrayList<>()))
                 .toList();
@@ -75,7 +75,7 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
                 "÷ one",
                 "busy %",
                 "claim p50/p99",
-                "processor ms/transition",
+                "CPU ms/transition",
                 "without idle shards",
                 "÷ one");
         Row baseline = rows.getFirst();

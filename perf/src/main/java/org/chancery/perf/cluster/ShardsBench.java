@@ -46,7 +46,7 @@ public final class ShardsBench {
         new ShardGrowthProbe(cluster, system, out).run(counts);
 
         ShardScalingRunner runner = new ShardScalingRunner(cluster, system, seconds, rounds, out);
-        out.printf("%nwithout delay, %d clients in all, blocks of %d s%n", totalClients, seconds);
+        out.printf("%nwithout delay, %d clients in total, blocks of %d s%n", totalClients, seconds);
         runner.compare(counts, count -> totalClients);
 
         for (int node = 0; node < MultiProcessCluster.NODES; node++) {
@@ -54,7 +54,7 @@ public final class ShardsBench {
         }
         out.printf("%n%d ms from node to node each way, clients for each shard: %d%n", delay, clients);
         runner.compare(counts, count -> count * clients);
-        out.println("medians with their range over the rounds. The aims with delay: 4 shards do 3 times what one does"
-                + " while processors are free, at no more than 1.1 times its processor time for a transition");
+        out.println("medians and ranges over the rounds. Targets with delay: 4 shards have 3 times the throughput of one"
+                + " while CPUs are free, at no more than 1.1 times its CPU time per transition");
     }
 }

@@ -82,7 +82,7 @@ public final class BenchNodeServer {
             return new NodeResponse(NodeResponse.Kind.REJECTED, "stopping");
         }
         NodeResponse response = handler.apply(request.split(" "));
-        return stopping ? new NodeResponse(NodeResponse.Kind.UNKNOWN, "hung up") : response;
+        return stopping ? new NodeResponse(NodeResponse.Kind.UNKNOWN, "connection closed") : response;
     }
 
     private void stop() {
@@ -129,7 +129,7 @@ public final class BenchNodeServer {
                 .flatMap(shard -> shard.engine()
                         .map(shardEngine -> shardEngine.availability().name())
                         .or(shard::startupError))
-                .orElse("not begun");
+                .orElse("not started");
     }
 
     /** Returns a ledger's size and root, and the hash of the resulting state. Throws until that hash is available. */

@@ -29,7 +29,7 @@ public final class ChildJvms {
         String classPath = classPath();
         List<String> command = new ArrayList<>(List.of(
                 ChildProcesses.jdkTool("java"),
-                "-Dlogback.configurationFile=org/chancery/perf/faults/victim-logback.xml",
+                "-Dlogback.configurationFile=org/chancery/perf/faults/node-logback.xml",
                 "-Xlog:cds=off", // otherwise it logs every signed jar that it skips
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",

@@ -27,7 +27,7 @@ final class ClientCallLog {
     record Entries(Set<String> requested, Map<String, String> started, Set<String> completed) {}
 
     void recordRequested(String key) {
-        append("asked " + key);
+        append("requested " + key);
     }
 
     void recordStarted(String key, String caseNumber) {
@@ -54,10 +54,10 @@ final class ClientCallLog {
             for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
                 String[] fields = line.split(" ");
                 switch (fields[0]) {
-                    case "asked" -> requested.add(fields[1]);
+                    case "requested" -> requested.add(fields[1]);
                     case "started" -> started.put(fields[1], fields[2]);
                     case "completed" -> completed.add(fields[1]);
-                    default -> throw new IllegalStateException("the notebook has a line '" + line + "'");
+                    default -> throw new IllegalStateException("the call log has an invalid line '" + line + "'");
                 }
             }
         } catch (IOException e) {

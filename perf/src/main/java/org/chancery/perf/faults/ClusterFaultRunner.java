@@ -48,7 +48,7 @@ public final class ClusterFaultRunner {
         this.seed = seed;
         this.random = new Random(seed);
         this.out = out;
-        log("survival of a cluster, seed %d", seed);
+        log("cluster fault injection, seed %d", seed);
     }
 
     /** Logs with a timestamp, for correlation with the nodes' output. */
@@ -67,11 +67,11 @@ public final class ClusterFaultRunner {
         List<NodeFault> unsupported = NodeFault.unsupported(missing.isEmpty());
         if (!unsupported.isEmpty()) {
             log(
-                    "left out: %s, since %s",
+                    "skipped: %s, since %s",
                     unsupported, missing.orElse("this machine has no blkio controller of control groups, version 1"));
         }
         if (missing.isPresent()) {
-            log("left out: a node on PostgreSQL, for the same reason");
+            log("skipped: a node on PostgreSQL, for the same reason");
             return run(minDuration, Optional.empty(), MultiProcessCluster.faultTestNodes(directory));
         }
         try (VirtualHosts hosts = new VirtualHosts(MultiProcessCluster.NODES, directory)) {
@@ -83,11 +83,11 @@ public final class ClusterFaultRunner {
     private List<String> runOn(VirtualHosts hosts, Duration minDuration) throws IOException, InterruptedException {
         MultiProcessCluster.Program nodeProgram = MultiProcessCluster.faultTestNodes(directory);
         if (!Tool.POSTGRESQL.isAvailable()) {
-            log("left out: a node on PostgreSQL, since its server is not installed");
+            log("skipped: a node on PostgreSQL, since its server is not installed");
             return run(minDuration, Optional.of(hosts), nodeProgram);
         }
         try (PostgresServer server = PostgresServer.inNamespace(hosts.network().commandPrefix(POSTGRES_NODE))) {
-            log("%s keeps its rows in PostgreSQL", MultiProcessCluster.name(POSTGRES_NODE));
+            log("%s uses PostgreSQL", MultiProcessCluster.name(POSTGRES_NODE));
             return run(
                     minDuration, Optional.of(hosts), nodeProgram.withPostgres(POSTGRES_NODE, server.url("postgres")));
         }
@@ -131,7 +131,7 @@ public final class ClusterFaultRunner {
                     clients.close();
                     log("%s", requests);
                     if (requests.failed() > 0) {
-                        violations.add(requests.failed() + " requests failed although they were repeated");
+                        violations.add(requests.failed() + " requests failed despite a retry");
                     }
                 });
     }
@@ -162,20 +162,20 @@ public final class ClusterFaultRunner {
             RequestTracker requests,
             FaultScript script)
             throws IOException, InterruptedException {
-        ClientCallLog callLog = new ClientCallLog(directory.resolve("notebook"));
+        ClientCallLog callLog = new ClientCallLog(directory.resolve("call-log"));
         try (MultiProcessCluster cluster = MultiProcessCluster.launch(directory, hosts, program);
                 FaultTestWorkload clients =
                         new FaultTestWorkload(cluster, CLIENTS, THINK_MILLIS, seed, requests, callLog)) {
-            log("people work");
+            log("clients started");
             cluster.addShard(ConsistencyChecker.EAST, ConsistencyChecker.EAST);
-            awaitProgressInEachShard(cluster, clients, Map.of(), "the beginning");
-            log("a second shard was added, and they work in both");
+            awaitProgressInEachShard(cluster, clients, Map.of(), "at the start");
+            log("second shard added; clients use both");
             script.run(cluster, clients);
             clients.close();
-            log("nobody works any more; the nodes are asked what they hold");
-            violations.addAll(new PostRunVerifier(cluster, clients, directory.resolve("notebook")).verify());
+            log("clients stopped; verifying the nodes");
+            violations.addAll(new PostRunVerifier(cluster, clients, directory.resolve("call-log")).verify());
             log(
-                    "%d cases, completions acknowledged: %s, not answered: %s; %d faults",
+                    "%d cases, completions acknowledged: %s, failed attempts: %s; %d violations",
                     clients.cases().size(), clients.completionsByShard(), clients.errorCounts(), violations.size());
         }
         violations.forEach(out::println);

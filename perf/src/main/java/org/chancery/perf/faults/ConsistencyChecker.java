@@ -82,12 +82,12 @@ final class ConsistencyChecker {
             String number = CrashTestNode.start(engine, key);
             String acknowledged = calls.started().getOrDefault(key, number);
             if (!acknowledged.equals(number)) {
-                violations.add("twice: " + key + " answered " + acknowledged + " and then " + number);
+                violations.add("duplicate: " + key + " returned " + acknowledged + " and then " + number);
             }
         }
         int found = caseNumbers().size();
         if (found != calls.requested().size()) {
-            violations.add("twice: " + calls.requested().size() + " calls made " + found + " cases");
+            violations.add("duplicate: " + calls.requested().size() + " calls made " + found + " cases");
         }
     }
 
@@ -113,7 +113,7 @@ final class ConsistencyChecker {
         counts.forEach((pseudonym, times) -> {
             if (times > 1) {
                 violations.add(
-                        "twice: '" + element + "' of a case (" + pseudonym + ") was completed " + times + " times");
+                        "duplicate: '" + element + "' of a case (" + pseudonym + ") was completed " + times + " times");
             }
         });
     }
@@ -130,7 +130,7 @@ final class ConsistencyChecker {
                 .filter(number -> !ended.contains(number))
                 .forEach(number -> violations.add("lost: the completion of " + number + " was acknowledged"));
         if (ended.size() != completions.size()) {
-            violations.add("the engine says that " + ended.size() + " cases have ended, the ledger tells of "
+            violations.add("the engine reports that " + ended.size() + " cases have ended, the ledger records "
                     + completions.size() + " completions");
         }
     }

@@ -71,7 +71,7 @@ final class ContendedCase {
                 .map(operation -> format(operation, start))
                 .collect(Collectors.joining(
                         "\n",
-                        "case " + number + ", filed as " + key + ", is " + result.verdict() + " at "
+                        "case " + number + ", submitted as " + key + ", is " + result.verdict() + " at "
                                 + result.stuckAt().map(HistoryOperation::call) + ":\n",
                         "")));
     }

@@ -47,7 +47,7 @@ public final class CrashRecoveryRunner {
         this.directory = directory;
         this.random = new Random(seed);
         this.out = out;
-        out.println("fault rounds, seed " + seed);
+        out.println("crash recovery, seed " + seed);
     }
 
     /** @return the violations; empty if there are none */
@@ -67,7 +67,7 @@ public final class CrashRecoveryRunner {
         }
         double seconds = Timing.secondsSince(start);
         out.printf(
-                "%d rounds, %s, %.0f s (%.1f s a round), %d faults%n",
+                "%d rounds, %s, %.0f s (%.1f s a round), %d violations%n",
                 crashes.values().stream().mapToInt(Integer::intValue).sum(),
                 crashes,
                 seconds,
@@ -102,7 +102,7 @@ public final class CrashRecoveryRunner {
         int status = runNode(data, round, List.of("end"));
         return status == 0
                 ? List.of()
-                : List.of("reckoning up after round " + round + " ended with status " + status + ": "
+                : List.of("verification after round " + round + " ended with status " + status + ": "
                         + ChildProcesses.tail(outputFile(data, round)));
     }
 

@@ -60,7 +60,7 @@ public final class CrashTestNode {
         CommitFailpoints failpoints = args.length > 2
                 ? new CrashFailpoint(CommitFailpoints.Step.valueOf(args[2]), Integer.parseInt(args[3]), armed)
                 : CommitFailpoints.NONE;
-        ClientCallLog callLog = new ClientCallLog(directory.resolve("notebook"));
+        ClientCallLog callLog = new ClientCallLog(directory.resolve("call-log"));
         try (LedgerNode ledgerNode =
                         LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.test/faults", directory));
                 Engine engine = EngineNode.start(
@@ -118,7 +118,7 @@ public final class CrashTestNode {
                 .filter(task -> task.caseNumber().equals(number))
                 .map(UserTaskService.Task::id)
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the task of " + number + " is not there"));
+                .orElseThrow(() -> new IllegalStateException("the task of " + number + " is missing"));
     }
 
     /** @param model a resource in this class's package */

@@ -50,7 +50,7 @@ public record DeliveryCrashPoint(String transition, Step step) {
     }
 
     private Path triggerFile(Path directory) {
-        return directory.resolve(transition + "." + step + ".order");
+        return directory.resolve(transition + "." + step + ".trigger");
     }
 
     private Path recordFile(Path directory) {

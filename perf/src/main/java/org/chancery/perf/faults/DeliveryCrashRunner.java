@@ -66,14 +66,14 @@ public final class DeliveryCrashRunner {
         }
         List<Integer> dead = deadNodes();
         if (dead.size() != 1 || cluster.exitStatus(dead.getFirst()).orElseThrow() != CrashTestNode.EXIT_KILLED) {
-            throw new IOException("one node was to halt at " + crashPoint + ", but they ended with "
+            throw new IOException("expected one node to halt at " + crashPoint + ", but they ended with "
                     + ALL_NODES.stream().map(cluster::exitStatus).toList() + "; see their output in " + directory);
         }
         int crashed = dead.getFirst();
         verifyCrashPoint(crashPoint, crashed);
         cluster.start(crashed);
         cluster.awaitReady(crashed);
-        query(List.of(crashed), "over " + deliveries.getLast());
+        query(List.of(crashed), "is-complete " + deliveries.getLast());
     }
 
     /**
@@ -81,11 +81,11 @@ public final class DeliveryCrashRunner {
      */
     private void deliver() throws IOException, InterruptedException {
         String recipient = query(ALL_NODES, "apply listen message-" + deliveries.size());
-        String sender = query(ALL_NODES, "apply tell " + recipient);
+        String sender = query(ALL_NODES, "apply send " + recipient);
         deliveries.add(sender + " " + recipient);
         query(ALL_NODES, "complete " + query(ALL_NODES, "task " + sender));
         for (int node : ALL_NODES) {
-            queryLiveNodes(List.of(node), "over " + deliveries.getLast());
+            queryLiveNodes(List.of(node), "is-complete " + deliveries.getLast());
         }
     }
 
@@ -94,7 +94,7 @@ public final class DeliveryCrashRunner {
         String recorded = query(ALL_NODES, "record " + deliveries.getLast() + " " + crashPoint.transition());
         boolean committed = recorded.equals(crashPoint.lastRecord(directory));
         String finding = crashPoint + ": " + MultiProcessCluster.name(crashed) + " died; the ledger has "
-                + (committed ? "the record that it held" : "another record in place of the one that it held");
+                + (committed ? "the record it was committing" : "a different record");
         out.println(finding);
         if (committed != (crashPoint.step() == Step.AFTER_QUORUM)) {
             violations.add(finding);
@@ -106,7 +106,7 @@ public final class DeliveryCrashRunner {
         for (int node : ALL_NODES) {
             expectOk(node, "audit");
             for (String delivery : deliveries) {
-                expectOk(node, "reckon " + delivery);
+                expectOk(node, "verify " + delivery);
             }
         }
         cluster.findDivergence().ifPresent(violations::add);
@@ -133,7 +133,7 @@ public final class DeliveryCrashRunner {
 
     private String query(List<Integer> nodes, String request) throws IOException, InterruptedException {
         return queryLiveNodes(nodes, request)
-                .orElseThrow(() -> new IOException("nobody lives to answer " + request + "; see " + directory));
+                .orElseThrow(() -> new IOException("no node is alive to answer " + request + "; see " + directory));
     }
 
     /** Queries the nodes in turn until one returns a result; empty if all are dead. */
@@ -146,7 +146,7 @@ public final class DeliveryCrashRunner {
                 return Optional.of(response.text());
             }
             if (System.nanoTime() > deadline) {
-                throw new IOException(request + " is still answered with '" + response + "'; see " + directory);
+                throw new IOException(request + " still returns '" + response + "'; see " + directory);
             }
             Thread.sleep(100);
         }

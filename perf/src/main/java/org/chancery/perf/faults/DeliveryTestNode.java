@@ -38,9 +38,9 @@ public record DeliveryTestNode(BenchNodeServer node) {
             case "apply" -> submit(request[1], request[2]);
             case "task" -> node.findTask(request[1]);
             case "complete" -> complete(request[1]);
-            case "over" -> checker(request).isComplete() ? OK : "";
+            case "is-complete" -> checker(request).isComplete() ? OK : "";
             case "record" -> new String(checker(request).record(request[3]), StandardCharsets.UTF_8);
-            case "reckon" -> verdict(checker(request).violations());
+            case "verify" -> verdict(checker(request).violations());
             case "audit" -> verdict(ConsistencyChecker.audit(node.shards()));
             default -> node.handleNodeRequest(request);
         };

@@ -24,14 +24,14 @@ public final class FailoverBench {
     public static List<String> run(Path directory, int kills) throws Exception {
         List<Double> seconds;
         List<String> violations;
-        ClientCallLog callLog = new ClientCallLog(directory.resolve("notebook"));
+        ClientCallLog callLog = new ClientCallLog(directory.resolve("call-log"));
         try (MultiProcessCluster cluster =
                         MultiProcessCluster.launch(directory, MultiProcessCluster.faultTestNodes(directory));
                 FaultTestWorkload clients =
                         new FaultTestWorkload(cluster, CLIENTS, THINK_MILLIS, 1, new RequestTracker(1), callLog)) {
             seconds = runKills(cluster, kills, callLog);
             clients.close();
-            violations = new PostRunVerifier(cluster, clients, directory.resolve("notebook")).verify();
+            violations = new PostRunVerifier(cluster, clients, directory.resolve("call-log")).verify();
         }
         SampleSummary summary = SampleSummary.of(seconds);
         System.out.printf(
@@ -39,7 +39,7 @@ public final class FailoverBench {
                 summary.median(),
                 summary.max(),
                 seconds.size());
-        System.out.println(violations.size() + " faults");
+        System.out.println(violations.size() + " violations");
         violations.forEach(System.out::println);
         return violations;
     }

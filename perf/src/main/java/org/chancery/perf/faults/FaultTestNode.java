@@ -76,12 +76,12 @@ public final class FaultTestNode {
             case "release" -> runAndConfirm(() -> engine.tasks().release(clerk(request[2]), request[1]));
             case "complete" ->
                 runAndConfirm(() -> engine.tasks().complete(clerk(request[2]), request[1], Map.of("mark", 1)));
-            case "look" -> readAssignee(clerk(request[2]), request[1]);
+            case "read" -> readAssignee(clerk(request[2]), request[1]);
             case "finish" ->
                 runAndConfirm(() -> RETRY.complete(engine.tasks(), CrashTestNode.CLERK, request[1], Map.of("mark", 1)));
-            case "reckon" ->
+            case "verify" ->
                 String.join("\n", RETRY.call(() -> createChecker(request[1]).check()));
-            case "reckon-again" ->
+            case "verify-without-retries" ->
                 String.join("\n", RETRY.call(() -> createChecker(request[1]).checkWithoutRetries()));
             default -> node.handleNodeRequest(request);
         };

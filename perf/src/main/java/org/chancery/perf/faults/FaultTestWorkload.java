@@ -40,9 +40,9 @@ final class FaultTestWorkload implements AutoCloseable {
             Action.RELEASE,
             Action.COMPLETE,
             Action.COMPLETE,
-            Action.LOOK,
-            Action.LOOK,
-            Action.LOOK);
+            Action.READ,
+            Action.READ,
+            Action.READ);
 
     private final MultiProcessCluster cluster;
     private final RequestTracker requests;
@@ -70,7 +70,7 @@ final class FaultTestWorkload implements AutoCloseable {
         this.maxThinkMillis = maxThinkMillis;
         for (int i = 0; i < count; i++) {
             Client client = new Client(i, new Random(seed + i));
-            threads.add(Thread.ofPlatform().name("person-" + i).start(client::run));
+            threads.add(Thread.ofPlatform().name("client-" + i).start(client::run));
         }
     }
 
@@ -148,7 +148,7 @@ final class FaultTestWorkload implements AutoCloseable {
                 sharedCase.add(
                         new HistoryOperation<>(name, call, Optional.of(response.text()), called, System.nanoTime()));
             }
-            if (response.kind() == NodeResponse.Kind.UNKNOWN && call.action() != Action.LOOK) {
+            if (response.kind() == NodeResponse.Kind.UNKNOWN && call.action() != Action.READ) {
                 sharedCase.add(HistoryOperation.unknown(name, call, called));
             }
             return response;
@@ -160,9 +160,9 @@ final class FaultTestWorkload implements AutoCloseable {
             try {
                 response = cluster.send(node, request, RESPONSE_TIMEOUT);
             } catch (ConnectException dead) {
-                response = new NodeResponse(NodeResponse.Kind.REJECTED, "dead");
+                response = new NodeResponse(NodeResponse.Kind.REJECTED, "connection refused");
             } catch (IOException e) {
-                response = new NodeResponse(NodeResponse.Kind.UNKNOWN, "silent");
+                response = new NodeResponse(NodeResponse.Kind.UNKNOWN, "no response");
             }
             if (!response.isSuccess()) {
                 node = (node + 1) % MultiProcessCluster.NODES;
@@ -181,7 +181,7 @@ final class FaultTestWorkload implements AutoCloseable {
             }
             Thread.sleep(20);
         }
-        throw new IOException("nothing could be filed for " + RETRY_TIMEOUT_SECONDS + " s");
+        throw new IOException("no case could be submitted for " + RETRY_TIMEOUT_SECONDS + " s");
     }
 
     /** Returns the number of failed attempts, by error type. */

@@ -44,7 +44,7 @@ record MessageDeliveryChecker(ShardedEngine engine, String sender, String recipi
         List<String> tokens =
                 engine.cases().view(CrashTestNode.AUDITOR, recipient).tokens();
         if (!tokens.equals(List.of("second"))) {
-            violations.add(recipient + " should wait for a second message, but stands at " + tokens);
+            violations.add(recipient + " should wait for a second message, but is at " + tokens);
         }
         return violations;
     }
@@ -59,7 +59,7 @@ record MessageDeliveryChecker(ShardedEngine engine, String sender, String recipi
         Map<String, Object> details = steps(citing).getFirst().details();
         return details.entrySet().containsAll(link.entrySet())
                 ? Optional.empty()
-                : Optional.of(citing + " should cite " + link + ", but tells " + details);
+                : Optional.of(citing + " should cite " + link + ", but has " + details);
     }
 
     /** Returns the public part of the leaf that records this transition. */

@@ -162,7 +162,7 @@ public final class MultiProcessCluster implements AutoCloseable {
     }
 
     private Path socket(int node) {
-        return directory.resolve(name(node) + ".line");
+        return directory.resolve(name(node) + ".sock");
     }
 
     public void start(int node) throws IOException {
@@ -234,7 +234,7 @@ public final class MultiProcessCluster implements AutoCloseable {
                 return response.text();
             }
             if (System.nanoTime() > deadline) {
-                throw new IOException(request + " was not done: " + response);
+                throw new IOException(request + " failed: " + response);
             }
             Thread.sleep(10);
         }
@@ -244,7 +244,7 @@ public final class MultiProcessCluster implements AutoCloseable {
     public void execute(int node, String request) throws IOException {
         NodeResponse response = send(node, request, TIMEOUT);
         if (!response.text().equals("ok")) {
-            throw new IOException(request + " was not done: " + response);
+            throw new IOException(request + " failed: " + response);
         }
     }
 
@@ -304,7 +304,7 @@ public final class MultiProcessCluster implements AutoCloseable {
             }
             Thread.sleep(50);
         }
-        throw new IOException("nobody leads " + shard + "; see the nodes' output in " + directory);
+        throw new IOException("no leader for " + shard + "; see the nodes' output in " + directory);
     }
 
     void awaitAllReady() throws IOException, InterruptedException {
@@ -324,7 +324,7 @@ public final class MultiProcessCluster implements AutoCloseable {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!List.of("OPEN", "STANDBY").contains(role(node, shard))) {
             if (!nodes[node].isAlive() || System.nanoTime() > deadline) {
-                throw new IOException(name(node) + " did not come back; of " + shard + " it says '" + role(node, shard)
+                throw new IOException(name(node) + " is not ready; its role in " + shard + " is '" + role(node, shard)
                         + "', see its output in " + directory + ":\n" + ChildProcesses.tail(output(node)));
             }
             Thread.sleep(50);

@@ -17,15 +17,15 @@ import org.chancery.perf.hosts.VirtualNetwork.PartitionMode;
 enum NodeFault {
     KILLED(Category.PROCESS),
     /** Paused for longer than an election, so another node leads when it resumes. */
-    STOPPED(Category.PROCESS),
-    CUT_OFF(Category.NETWORK),
-    HEARING_NOTHING(Category.NETWORK),
-    UNHEARD(Category.NETWORK),
-    FAR_AWAY(Category.NETWORK),
-    LOSING_PACKETS(Category.NETWORK),
+    PAUSED(Category.PROCESS),
+    PARTITIONED(Category.NETWORK),
+    INBOUND_BLOCKED(Category.NETWORK),
+    OUTBOUND_BLOCKED(Category.NETWORK),
+    HIGH_LATENCY(Category.NETWORK),
+    PACKET_LOSS(Category.NETWORK),
     DISK_FULL(Category.DISK),
     DISK_SLOW(Category.DISK),
-    CLOCK_WRONG(Category.CLOCK);
+    CLOCK_SKEW(Category.CLOCK);
 
     private static final int MAX_DELAY_MILLIS = 150;
     private static final int MAX_LOSS_PERCENT = 40;
@@ -88,16 +88,16 @@ enum NodeFault {
     void inject(MultiProcessCluster cluster, int node, Random random) throws IOException, InterruptedException {
         switch (this) {
             case KILLED -> cluster.kill(node);
-            case STOPPED -> cluster.signal(node, "STOP");
-            case CUT_OFF -> cluster.hosts().network().partition(node, PartitionMode.BOTH_WAYS);
-            case HEARING_NOTHING -> cluster.hosts().network().partition(node, PartitionMode.HEARS_NOTHING);
-            case UNHEARD -> cluster.hosts().network().partition(node, PartitionMode.UNHEARD);
-            case FAR_AWAY -> cluster.hosts().network().delay(node, 1 + random.nextInt(MAX_DELAY_MILLIS));
-            case LOSING_PACKETS -> cluster.hosts().network().dropPackets(node, 1 + random.nextInt(MAX_LOSS_PERCENT));
+            case PAUSED -> cluster.signal(node, "STOP");
+            case PARTITIONED -> cluster.hosts().network().partition(node, PartitionMode.BOTH_WAYS);
+            case INBOUND_BLOCKED -> cluster.hosts().network().partition(node, PartitionMode.INBOUND);
+            case OUTBOUND_BLOCKED -> cluster.hosts().network().partition(node, PartitionMode.OUTBOUND);
+            case HIGH_LATENCY -> cluster.hosts().network().delay(node, 1 + random.nextInt(MAX_DELAY_MILLIS));
+            case PACKET_LOSS -> cluster.hosts().network().dropPackets(node, 1 + random.nextInt(MAX_LOSS_PERCENT));
             case DISK_FULL -> cluster.hosts().disk(node).fill();
             case DISK_SLOW ->
                 cluster.hosts().disk(node).throttle(cluster.pid(node), 1 + random.nextInt(MAX_WRITES_PER_SECOND));
-            case CLOCK_WRONG ->
+            case CLOCK_SKEW ->
                 cluster.hosts()
                         .clock(node)
                         .setOffset(Duration.ofSeconds(random.nextInt(2 * MAX_SKEW_SECONDS) - MAX_SKEW_SECONDS));
@@ -108,8 +108,8 @@ enum NodeFault {
     void heal(MultiProcessCluster cluster, int node) throws IOException, InterruptedException {
         switch (this) {
             case KILLED -> cluster.start(node);
-            case STOPPED -> cluster.signal(node, "CONT");
-            case CUT_OFF, HEARING_NOTHING, UNHEARD, FAR_AWAY, LOSING_PACKETS ->
+            case PAUSED -> cluster.signal(node, "CONT");
+            case PARTITIONED, INBOUND_BLOCKED, OUTBOUND_BLOCKED, HIGH_LATENCY, PACKET_LOSS ->
                 cluster.hosts().network().heal(node);
             case DISK_FULL -> {
                 cluster.hosts().disk(node).freeSpace();
@@ -117,7 +117,7 @@ enum NodeFault {
                 cluster.start(node);
             }
             case DISK_SLOW -> cluster.hosts().disk(node).unthrottle(cluster.pid(node));
-            case CLOCK_WRONG -> cluster.hosts().clock(node).setOffset(Duration.ZERO);
+            case CLOCK_SKEW -> cluster.hosts().clock(node).setOffset(Duration.ZERO);
         }
     }
 

@@ -52,7 +52,7 @@ final class RequestTracker {
     public synchronized String toString() {
         return String.format(
                 Locale.ROOT,
-                "%d requests: %d answered at once, %d when repeated, %d failed; the longest took %.1f s",
+                "%d requests: %d succeeded at once, %d after a retry, %d failed; the longest took %.1f s",
                 firstTry + retried + failed,
                 firstTry,
                 retried,

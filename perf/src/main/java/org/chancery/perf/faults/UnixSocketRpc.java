@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 public final class UnixSocketRpc {
 
     private static final ScheduledExecutorService TIMEOUT_SCHEDULER = Executors.newSingleThreadScheduledExecutor(
-            task -> Thread.ofPlatform().daemon().name("line-watch").unstarted(task));
+            task -> Thread.ofPlatform().daemon().name("rpc-timeout").unstarted(task));
 
     private UnixSocketRpc() {}
 
@@ -32,11 +32,11 @@ public final class UnixSocketRpc {
         Files.deleteIfExists(socket); // left by a killed process
         ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         server.bind(UnixDomainSocketAddress.of(socket), 100);
-        Thread.ofPlatform().name("line").start(() -> {
+        Thread.ofPlatform().name("rpc-accept").start(() -> {
             while (true) {
                 try {
                     SocketChannel caller = server.accept();
-                    Thread.ofPlatform().name("answer").start(() -> serve(caller, handler));
+                    Thread.ofPlatform().name("rpc-handler").start(() -> serve(caller, handler));
                 } catch (IOException e) {
                     throw new IllegalStateException(e);
                 }
@@ -66,7 +66,7 @@ public final class UnixSocketRpc {
                 node.shutdownOutput();
                 String response = read(node);
                 if (response.isEmpty()) {
-                    throw new IOException("it hung up");
+                    throw new IOException("connection closed");
                 }
                 return response;
             } finally {

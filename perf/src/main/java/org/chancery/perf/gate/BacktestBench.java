@@ -46,7 +46,7 @@ public final class BacktestBench {
             long start = System.nanoTime();
             List<String> numbers = createCases(new RegistrationWorkload(engine.cases(), engine.tasks()), cases);
             System.out.printf(
-                    "%d cases of %d records each made in %.0f s%n",
+                    "%d cases of %d records each created in %.0f s%n",
                     cases, RegistrationWorkload.TRANSACTIONS, Timing.secondsSince(start));
             ModelFiles active = engine.service(DraftService.class)
                     .files(ANALYST, new ModelRevisionRef.DeployedVersion(BusinessRegistrationBundle.KEY, 1));

@@ -42,12 +42,12 @@ public final class CommitGateBench {
                 EngineVariant gated = EngineVariant.gated(
                         directory.resolve("gated"), ledgerNode.ledger(), ledgerNode.subjectKeys(), times);
                 EngineVariant h2 = EngineVariant.ungated(
-                        "bare, H2",
-                        new EngineConfig.Database.H2(directory.resolve("bare")),
+                        "ungated, H2",
+                        new EngineConfig.Database.H2(directory.resolve("ungated")),
                         ledgerNode.ledger(),
                         ledgerNode.subjectKeys());
                 EngineVariant pg = EngineVariant.ungated(
-                        "bare, PostgreSQL with fsync",
+                        "ungated, PostgreSQL with fsync",
                         new EngineConfig.Database.Postgres(postgres.url("postgres"), PostgresServer.USER, ""),
                         ledgerNode.ledger(),
                         ledgerNode.subjectKeys())) {
@@ -64,7 +64,7 @@ public final class CommitGateBench {
     private void measure(List<EngineVariant> variants, CommitStepTimer times)
             throws InterruptedException {
         System.out.printf(
-                "%d clients, blocks of %d s, %d rounds after one for warming up; a case is %d transactions%n",
+                "%d clients, blocks of %d s, %d rounds after a warm-up round; a case is %d transactions%n",
                 clients, seconds, rounds, RegistrationWorkload.TRANSACTIONS);
         Map<EngineVariant, List<Double>> rates = new HashMap<>();
         for (int round = 0; round <= rounds; round++) {

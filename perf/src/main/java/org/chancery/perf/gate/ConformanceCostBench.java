@@ -33,7 +33,7 @@ import org.chancery.perf.Timing;
  */
 public final class ConformanceCostBench {
 
-    private static final String ORIGIN = "bench.chancery/judges";
+    private static final String ORIGIN = "bench.chancery/conformance";
     private static final Duration APPEND_TIMEOUT = Duration.ofSeconds(30);
     private static final Pattern CASE = Pattern.compile("\"case\":\"([^\"]{20,})\"");
     private static final int WARM_UP = 20_000;
@@ -68,7 +68,7 @@ public final class ConformanceCostBench {
             SyntheticCaseLog log = createLog(ledgerNode.ledger(), before, CONCURRENT_CASES);
             long size = log.roundToWholeCases(entries);
             System.out.printf(
-                    "JUDGES: %d entries, registration cases of %d entries each, %d at a time%n",
+                    "CONFORMANCE: %d entries, registration cases of %d entries each, %d at a time%n",
                     size, log.entriesPerCase(), CONCURRENT_CASES);
             ConformanceCostBench bench = new ConformanceCostBench(directory, engine, log);
             bench.measureChecker(log.roundToWholeCases(WARM_UP), false);
@@ -78,7 +78,7 @@ public final class ConformanceCostBench {
             bench.measureWitness(head, "after a restart");
             SyntheticCaseLog wideLog = createLog(ledgerNode.ledger(), before, MANY_CONCURRENT_CASES);
             size = wideLog.roundToWholeCases(0);
-            new ConformanceCostBench(directory.resolve("crowd"), engine, wideLog)
+            new ConformanceCostBench(directory.resolve("many-cases"), engine, wideLog)
                     .measureWitness(
                             wideLog.head(size),
                             "fresh, %d entries of %d cases at a time".formatted(size, MANY_CONCURRENT_CASES));
@@ -119,11 +119,11 @@ public final class ConformanceCostBench {
         double seconds = (cpuNanos() - start - generationNanos) / 1e9;
         if (!findings.isEmpty()) {
             throw new IllegalStateException(
-                    "the log is not lawful: " + findings.size() + " findings, first " + findings.getFirst());
+                    "the log is not conformant: " + findings.size() + " findings, first " + findings.getFirst());
         }
         if (print) {
             System.out.printf(
-                    "  a judge that holds all cases: %.1f s, %.0f entries/s of processor time; it holds %d MB%n",
+                    "  a checker with all cases in memory: %.1f s, %.0f entries/s of CPU time; it holds %d MB%n",
                     seconds,
                     size / seconds,
                     usedHeap() - heap >> 20);
@@ -149,8 +149,8 @@ public final class ConformanceCostBench {
             long saveStart = System.nanoTime();
             attestor.save();
             System.out.printf(
-                    "  a witness, %s: stated after %.2f s (%.2f s of processor time, entries made and certificates"
-                            + " signed); holds %d MB; state kept in %.0f ms, %.1f MB on the disk%n",
+                    "  a witness, %s: statement after %.2f s (%.2f s of CPU time, entries generated and certificates"
+                            + " signed); holds %d MB; state saved in %.0f ms, %.1f MB on the disk%n",
                     label,
                     seconds,
                     busy,

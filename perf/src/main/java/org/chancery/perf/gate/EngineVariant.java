@@ -34,7 +34,7 @@ public record EngineVariant(String name, CaseService cases, UserTaskService task
         implements AutoCloseable {
 
     /** The system property with a run's start time, so that its processes agree on the time. */
-    public static final String START_TIME_PROPERTY = "chancery.bench.begun";
+    public static final String START_TIME_PROPERTY = "chancery.bench.start-time";
 
     /**
      * The system property that enables the job executor. Comparisons leave it off, since an {@link #ungated} engine
@@ -81,12 +81,12 @@ public record EngineVariant(String name, CaseService cases, UserTaskService task
             new SchemaInstaller().create(connection);
             connection.commit();
         }
-        EngineBootstrap casework = new EngineBootstrap(config, keys);
+        EngineBootstrap bootstrap = new EngineBootstrap(config, keys);
         ProcessEngineConfigurationImpl settings = ProcessEngineConfigurer.configure(
-                name, database, CLOCK, List.of(casework.plugin()), Map.of(), Optional.empty());
+                name, database, CLOCK, List.of(bootstrap.plugin()), Map.of(), Optional.empty());
         settings.buildProcessEngine();
         EngineBootstrap.Components services =
-                casework.open(settings, unused, leaf -> Optional.empty(), of -> Optional.empty(), Optional::empty);
+                bootstrap.open(settings, unused, leaf -> Optional.empty(), of -> Optional.empty(), Optional::empty);
         services.deployServices().run();
         return new EngineVariant(
                 name, services.services().cases(), services.services().tasks(), () -> {

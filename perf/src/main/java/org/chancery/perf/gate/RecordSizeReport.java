@@ -66,7 +66,7 @@ final class RecordSizeReport {
 
     void print() {
         System.out.printf(
-                "%-32s %6s %12s %12s %12s%n", "bytes per record (medians)", "count", "public", "sealed", "whole");
+                "%-32s %6s %12s %12s %12s%n", "bytes per record (medians)", "count", "public", "private", "total");
         sizes.forEach(RecordSizeReport::print);
         print("every transition of a case", transitions);
         System.out.printf(

@@ -89,7 +89,7 @@ final class SyntheticCaseLog implements LogView {
 
     @Override
     public List<Hash> consistencyProof(long from, long to) {
-        throw new UnsupportedOperationException("it is read at one size");
+        throw new UnsupportedOperationException("this log is read at a single size");
     }
 
     @Override

@@ -31,12 +31,12 @@ public final class WitnessOverheadBench {
     /** @param directory a directory for temporary data, which the caller deletes */
     public static void run(Path directory, int seconds, int rounds) throws IOException, InterruptedException {
         System.out.printf(
-                "WITNESSES: %d clients, cases of %d transactions, blocks of %d s in turn, %d rounds after one for"
-                        + " warming up%n",
+                "WITNESSES: %d clients, cases of %d transactions, alternating %d s blocks, %d rounds after a"
+                        + " warm-up round%n",
                 CLIENTS, RegistrationWorkload.TRANSACTIONS, seconds, rounds);
-        try (LedgerNode witnessed = startLedger(directory.resolve("watched"), 2);
-                LedgerNode unwitnessed = startLedger(directory.resolve("alone"), 0);
-                EngineVariant on = variant("cosigned and judged", directory.resolve("on"), witnessed);
+        try (LedgerNode witnessed = startLedger(directory.resolve("witnessed"), 2);
+                LedgerNode unwitnessed = startLedger(directory.resolve("unwitnessed"), 0);
+                EngineVariant on = variant("cosigned and checked", directory.resolve("on"), witnessed);
                 EngineVariant off = variant("no witness", directory.resolve("off"), unwitnessed)) {
             new WitnessOverheadBench(seconds, rounds).measure(on, off, witnessed.ledger());
         }
@@ -74,7 +74,7 @@ public final class WitnessOverheadBench {
                 records = size - records;
             }
             System.out.printf(
-                    "  %s %s %.1f, %s %.1f transactions/s; judges %d records behind, caught up in %.1f s%n",
+                    "  %s %s %.1f, %s %.1f transactions/s; checkers %d records behind, caught up in %.1f s%n",
                     round == 0 ? "warm-up" : "round " + round,
                     on.name(),
                     with,
@@ -89,9 +89,9 @@ public final class WitnessOverheadBench {
             }
         }
         System.out.printf(
-                "cosigned and judged ÷ no witness: median ratio %s; the aim is 0.85%n", SampleSummary.of(ratios));
+                "cosigned and checked ÷ no witness: median ratio %s; the target is 0.85%n", SampleSummary.of(ratios));
         System.out.printf(
-                "judges behind at the end of a block: %s records, caught up in %s s%n",
+                "checker lag at the end of a block: %s records, caught up in %s s%n",
                 SampleSummary.of(behind), SampleSummary.of(caughtUp));
     }
 

@@ -22,7 +22,7 @@ public record CaseTaskModel() implements SequentialModel<CaseTaskModel.State, Ca
         RELEASE,
         COMPLETE,
         /** Returns {@code free}, {@code held CLERK} or {@code done CLERK}. */
-        LOOK
+        READ
     }
 
     /** @param clerk the acting clerk; empty if irrelevant */
@@ -68,7 +68,7 @@ public record CaseTaskModel() implements SequentialModel<CaseTaskModel.State, Ca
         }
         boolean allowed =
                 !state.done() && (state.clerk().isEmpty() || state.clerk().equals(call.clerk()));
-        if (call.action() == Action.LOOK || !allowed) {
+        if (call.action() == Action.READ || !allowed) {
             return expect(state.describe(), response, state);
         }
         return expect(

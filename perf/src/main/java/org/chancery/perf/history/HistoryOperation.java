@@ -15,7 +15,7 @@ public record HistoryOperation<C, A>(String client, C call, Optional<A> response
 
     public HistoryOperation {
         if (response.isPresent() && completedAt < invokedAt) {
-            throw new IllegalArgumentException("answered before it was called: " + call);
+            throw new IllegalArgumentException("the response precedes the call: " + call);
         }
     }
 

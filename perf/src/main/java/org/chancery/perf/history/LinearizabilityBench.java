@@ -40,14 +40,14 @@ public final class LinearizabilityBench {
         if (directory.isPresent()) {
             bench.checkPublished(directory.get());
         }
-        System.out.println(bench.known + " histories of known verdict, " + bench.mismatches.size() + " judged wrongly");
+        System.out.println(bench.known + " histories of known verdict, " + bench.mismatches.size() + " with a wrong verdict");
         bench.mismatches.forEach(System.out::println);
         return bench.mismatches;
     }
 
     /** @return the titles of the histories with an unexpected verdict */
     List<String> checkDiagrams() throws IOException {
-        try (InputStream in = LinearizabilityBench.class.getResourceAsStream("drawn.txt")) {
+        try (InputStream in = LinearizabilityBench.class.getResourceAsStream("diagrams.txt")) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             for (HistoryDiagram diagram : HistoryDiagram.parse(text.lines().toList())) {
                 Verdict verdict = verdict(diagram);
@@ -63,7 +63,7 @@ public final class LinearizabilityBench {
             case "queue" -> check(new QueueModel(), diagram, Function.identity());
             case "register" -> check(new RegisterModel(), diagram, RegisterModel.Call::parse);
             case "case" -> check(new CaseTaskModel(), diagram, CaseTaskModel.Call::parse);
-            default -> throw new IllegalArgumentException("nobody knows what a '" + diagram.object() + "' does");
+            default -> throw new IllegalArgumentException("unknown object type: " + diagram.object());
         };
     }
 

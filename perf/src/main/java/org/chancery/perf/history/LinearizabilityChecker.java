@@ -34,7 +34,7 @@ public final class LinearizabilityChecker<S, C, A> {
     public enum Verdict {
         LINEARIZABLE,
         /** The search space did not fit in memory. */
-        NOT_DECIDED,
+        UNDECIDED,
         NOT_LINEARIZABLE
     }
 
@@ -68,7 +68,7 @@ public final class LinearizabilityChecker<S, C, A> {
         HistoryEventNode<C, A> current = head.next;
         while (responsesLeft > 0) {
             if (visited.size() > MAX_STATES) {
-                return Verdict.NOT_DECIDED;
+                return Verdict.UNDECIDED;
             }
             if (current.isCall()) {
                 Optional<S> after = model.apply(state, current.operation.call(), current.operation.response());

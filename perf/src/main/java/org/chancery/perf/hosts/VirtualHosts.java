@@ -30,7 +30,7 @@ public final class VirtualHosts implements AutoCloseable {
     private final List<VirtualDisk> disks = new ArrayList<>();
     private final List<VirtualHostClock> clocks = new ArrayList<>();
     private final Path directory;
-    private final Thread shutdownHook = new Thread(this::closeAtExit, "test-hosts-end");
+    private final Thread shutdownHook = new Thread(this::closeAtExit, "virtual-hosts-cleanup");
 
     /** @param directory the directory for disk images and mount points; its path must be short */
     public VirtualHosts(int count, Path directory) throws IOException, InterruptedException {
@@ -60,7 +60,7 @@ public final class VirtualHosts implements AutoCloseable {
             packages.add("faketime");
         }
         if (!packages.isEmpty()) {
-            return Optional.of("it takes Linux with the packages " + String.join(", ", packages));
+            return Optional.of("it needs Linux with the packages " + String.join(", ", packages));
         }
         String probe = "chprobe" + ProcessHandle.current().pid();
         try {
@@ -69,7 +69,7 @@ public final class VirtualHosts implements AutoCloseable {
             ChildProcesses.runLine("losetup -f");
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("namespaces or disks in files cannot be made, which takes root: " + e.getMessage());
+            return Optional.of("creating namespaces and loop devices needs root: " + e.getMessage());
         }
     }
 
@@ -118,7 +118,7 @@ public final class VirtualHosts implements AutoCloseable {
         try {
             tearDown();
         } catch (IOException | InterruptedException e) {
-            System.err.println("The hosts could not be taken away: " + e);
+            System.err.println("Could not remove the virtual hosts: " + e);
         }
     }
 

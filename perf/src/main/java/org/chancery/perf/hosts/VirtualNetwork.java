@@ -30,9 +30,9 @@ public final class VirtualNetwork implements AutoCloseable {
     public enum PartitionMode {
         BOTH_WAYS("in", "out"),
         /** Only incoming packets are dropped. */
-        HEARS_NOTHING("in"),
+        INBOUND("in"),
         /** Only outgoing packets are dropped. */
-        UNHEARD("out");
+        OUTBOUND("out");
 
         private final List<String> chains;
 

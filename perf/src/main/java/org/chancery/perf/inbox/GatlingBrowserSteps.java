@@ -28,7 +28,7 @@ import java.util.function.Function;
 final class GatlingBrowserSteps {
 
     /** The session attribute with the total milliseconds of all requests of the last page load or action. */
-    static final String ELAPSED = "took";
+    static final String ELAPSED = "elapsed";
 
     private static final String PAGE = "page";
     private static final int BODY_NODE = 1;
@@ -115,13 +115,13 @@ final class GatlingBrowserSteps {
                 (page, session) -> page.isRetryRequested() && session.getInt("attempt") < MAX_ATTEMPTS;
         ChainBuilder attempt = exec(
                 exec(session -> session.set("attempt", session.getInt("attempt") + 1)),
-                send(name, session -> session.getString("act"), (page, session) -> {
+                send(name, session -> session.getString("event"), (page, session) -> {
                     if (!shouldRetry.test(page, session)) {
                         check.accept(page, session);
                     }
                 }));
         return exec(
-                exec(session -> session.set(ELAPSED, 0).set("attempt", 0).set("act", event.apply(session))),
+                exec(session -> session.set(ELAPSED, 0).set("attempt", 0).set("event", event.apply(session))),
                 attempt,
                 asLongAs(session -> shouldRetry.test(lastResponse(session), session), false)
                         .on(pause(1), exec(session -> session.set(ELAPSED, session.getInt(ELAPSED) + 1_000)), attempt));

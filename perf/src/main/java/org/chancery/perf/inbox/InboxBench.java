@@ -62,24 +62,24 @@ public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
                 long ready = System.nanoTime();
                 Duration untilReady = console.cpuTime();
                 gatling.getOutputStream().close();
-                out.accept(String.format(Locale.ROOT, "From its start to being ready: %.0f s", (ready - start) / 1e9));
+                out.accept(String.format(Locale.ROOT, "Startup time: %.0f s", (ready - start) / 1e9));
                 boolean passed = gatling.waitFor() == 0;
                 if (Files.exists(report)) {
                     Files.readAllLines(report).forEach(out);
                 }
                 if (!passed) {
-                    throw new IOException("not all answers were right:\n" + Files.readString(output));
+                    throw new IOException("some responses were wrong:\n" + Files.readString(output));
                 }
                 double busy = (double) console.cpuTime().minus(untilReady).toNanos() / (System.nanoTime() - ready);
                 out.accept(String.format(
                         Locale.ROOT,
-                        "The node: %.1f processors busy; heap after a full collection %d MB, of %d allowed; resident at most %s",
+                        "The node: %.1f processors busy; heap after a full collection %d MB, of %d allowed; peak resident %s",
                         busy,
                         console.heapMegabytes(),
                         ConsoleProcess.HEAP_MEGABYTES,
                         console.peakResidentMegabytes()
                                 .map(peak -> peak + " MB")
-                                .orElse("is not known here")));
+                                .orElse("unknown")));
             } finally {
                 gatling.destroyForcibly();
             }

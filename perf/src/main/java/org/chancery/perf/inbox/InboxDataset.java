@@ -42,7 +42,7 @@ record InboxDataset(Path data, int open, int closed) {
             Files.writeString(sizesFile, sizes);
         }
         if (!Files.exists(sizesFile) || !Files.readString(sizesFile).equals(sizes)) {
-            throw new IOException(data + " was not begun with " + sizes + "; delete it, or name another folder");
+            throw new IOException(data + " was not created with " + sizes + "; delete it, or choose another directory");
         }
         if (Files.exists(completeMarker)) {
             return;
@@ -60,10 +60,10 @@ record InboxDataset(Path data, int open, int closed) {
                     "%,d open and %,d closed tasks: %.0f s%n", open, closed, Timing.secondsSince(start));
             IntegrityService.Status status = engine.integrity().check(INTEGRITY_CHECK_TIMEOUT);
             if (status.checked().isEmpty() || !status.isConsistent()) {
-                throw new IOException("the database in " + data + " is not what its ledger says: " + status);
+                throw new IOException("the database in " + data + " does not match its ledger: " + status);
             }
             System.out.printf(
-                    "%,d rows are what the ledger says: %.0f s%n", status.rows(), Timing.secondsSince(start));
+                    "%,d rows match the ledger: %.0f s%n", status.rows(), Timing.secondsSince(start));
         }
         ClerkAccounts.write(data);
         Files.createFile(completeMarker);

@@ -47,7 +47,7 @@ record InboxListScenario(String name, LongFunction<String> query, String linkId,
                     any -> "show=groups&service=permit&step=check&at-least.capital=1000&sort=-column.capital",
                     "list-GROUPS",
                     Expectation.SOME),
-            search("a word that all have", any -> "软件", Expectation.SOME),
+            search("a word in every case", any -> "软件", Expectation.SOME),
             search("address", serial -> PermitServiceFixture.values(serial).get("address"), Expectation.THE_CASE),
             search("an ended case", any -> PermitServiceFixture.ENDED_COMPANY, Expectation.AN_ENDED_CASE),
             PERSON);

@@ -35,7 +35,7 @@ import org.chancery.perf.LatencyHistogram;
  */
 public final class InboxSimulation extends Simulation {
 
-    static final String URL_PROPERTY = "chancery.bench.address";
+    static final String URL_PROPERTY = "chancery.bench.url";
     static final String OPEN_TASKS_PROPERTY = "chancery.bench.open";
     static final String SECONDS_PROPERTY = "chancery.bench.seconds";
     static final String REPORT_PROPERTY = "chancery.bench.report";
@@ -115,7 +115,7 @@ public final class InboxSimulation extends Simulation {
                         load(InboxListScenario.ALL, count -> {
                             finalCount.set(count);
                             if (count != initialCount.get() - completed.get()) {
-                                throw new IllegalStateException("the count is not less by what was completed");
+                                throw new IllegalStateException("the count did not drop by the number of completions");
                             }
                         }))
                 .injectOpen(atOnceUsers(1));
@@ -192,7 +192,7 @@ public final class InboxSimulation extends Simulation {
                 "Listed: %,d at first, %,d at last; %,d completed",
                 initialCount.get(), finalCount.get(), completed.get()));
         lines.add(format(
-                "The slowest list: p95 %.0f ms, after the first minute %.0f ms; the aim is %d",
+                "The slowest list: p95 %.0f ms, after the first minute %.0f ms; the target is %d",
                 slowestP95(Times::all), slowestP95(Times::warm), TARGET_MILLIS));
         try {
             Files.write(Path.of(System.getProperty(REPORT_PROPERTY)), lines);

@@ -26,7 +26,7 @@ final class UidlResponse {
             JsonNode parsed = JsonCodec.JSON.readTree(body.substring(body.startsWith("for(;;);") ? "for(;;);".length() : 0));
             json = parsed.isArray() ? parsed.path(0) : parsed;
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the console did not answer a page", e);
+            throw new IllegalStateException("the response is not a page", e);
         }
         for (JsonNode change : json.path("changes")) {
             int node = change.path("node").asInt();

@@ -24,7 +24,7 @@ interface AppendTarget {
         @Override
         public String toString() {
             return String.format(
-                    Locale.ROOT, "%8.0f /s, median %.1f ms, 99 %% within %.1f ms", perSecond, medianMillis, p99Millis);
+                    Locale.ROOT, "%8.0f /s, median %.1f ms, p99 %.1f ms", perSecond, medianMillis, p99Millis);
         }
     }
 }

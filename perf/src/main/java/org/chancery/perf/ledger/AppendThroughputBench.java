@@ -36,7 +36,7 @@ final class AppendThroughputBench {
 
     void run() throws IOException, InterruptedException {
         System.out.printf(
-                "APPENDS of %d bytes with fsync, blocks of %d s in turn, %d rounds after one for warming up%n",
+                "APPENDS of %d bytes with fsync, alternating %d s blocks, %d rounds after a warm-up round%n",
                 options.bytes, options.seconds, options.rounds);
         try (LedgerNode ledgerNode = LedgerNode.start(new LedgerNodeConfig(
                 "bench.chancery/ledger",
@@ -51,13 +51,13 @@ final class AppendThroughputBench {
                             + " thread in the process of the leader; every voter also keeps the tree and signs checkpoints");
             Optional<Path> program = EtcdCluster.findExecutable(options.etcd);
             if (program.isEmpty()) {
-                System.out.println("  etcd is not here: install Debian's etcd-server (or unpack it and say etcd=FILE)");
+                System.out.println("  etcd was not found: install Debian's etcd-server, or use --etcd=FILE");
                 compare(targets);
                 return;
             }
             try (EtcdCluster cluster = EtcdCluster.start(program.get(), directory.resolve("etcd"))) {
                 System.out.println("  " + cluster.version()
-                        + ": a process for each member, no TLS, usual settings, asked at its leader by an asynchronous"
+                        + ": a process for each member, no TLS, default settings, leader called by an asynchronous"
                         + " gRPC client in this process (grpc-java, as Ratis ships it) over "
                         + CONNECTIONS + " connections");
                 List<EtcdTarget> clients = new ArrayList<>();
@@ -121,7 +121,7 @@ final class AppendThroughputBench {
                 .max((a, b) -> Double.compare(median(a), median(b)))
                 .orElseThrow();
         System.out.printf(
-                "ours at %d outstanding ÷ etcd's best (%.0f /s): %s; the aim is 3%n",
+                "ours at %d outstanding ÷ etcd's best (%.0f /s): %s; the target is 3%n",
                 maxOutstanding, median(best), SampleSummary.ofRatios(rates.get(maxOutstanding).get(CHANCERY), best));
     }
 

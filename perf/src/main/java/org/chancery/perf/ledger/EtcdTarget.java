@@ -102,10 +102,10 @@ final class EtcdTarget implements AppendTarget, AutoCloseable {
             put(permits, latencies, failed);
         }
         if (!permits.tryAcquire(outstanding, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            throw new IllegalStateException("etcd does not answer any more");
+            throw new IllegalStateException("etcd stopped responding");
         }
         failed.get().ifPresent(e -> {
-            throw new IllegalStateException("a put was refused", e);
+            throw new IllegalStateException("a put was rejected", e);
         });
         return Block.of(latencies, System.nanoTime() - start);
     }

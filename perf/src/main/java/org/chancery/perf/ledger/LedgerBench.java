@@ -16,7 +16,7 @@ public final class LedgerBench {
         Path directory = Files.createTempDirectory(options.directory, "chancery-bench-ledger");
         try {
             System.out.println(MachineInfo.describe(directory));
-            System.out.println("order of what follows: " + options.parts);
+            System.out.println("parts: " + options.parts);
             for (LedgerBenchOptions.Part part : options.parts) {
                 System.out.println();
                 switch (part) {

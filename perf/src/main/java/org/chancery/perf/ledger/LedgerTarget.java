@@ -46,7 +46,7 @@ final class LedgerTarget implements AppendTarget {
             thread.join();
         }
         failed.get().ifPresent(e -> {
-            throw new IllegalStateException("an append was refused", e);
+            throw new IllegalStateException("an append was rejected", e);
         });
         return Block.of(latencies, System.nanoTime() - start);
     }

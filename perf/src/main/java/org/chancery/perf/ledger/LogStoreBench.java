@@ -101,7 +101,7 @@ final class LogStoreBench {
                 files.getSum() / 1e9,
                 SampleSummary.of(millis),
                 cold < 0
-                        ? "; from the disk not measured: only root may empty the system's caches"
+                        ? "; from the disk not measured: only root can drop the page cache"
                         : String.format(Locale.ROOT, ", in %.0f ms from the disk", cold));
     }
 
@@ -155,8 +155,8 @@ final class LogStoreBench {
             }
             double[] sizes = hashes.stream().mapToDouble(n -> n * Hash.LENGTH).toArray();
             System.out.printf(
-                    "%,d leaves, %,d random leaves: inclusion proof made in %.3f ms (99 %% within %.3f, all within %.3f),"
-                            + " %s bytes; consistency proof in %.3f ms (99 %% within %.3f); every one verified%n",
+                    "%,d leaves, %,d random leaves: inclusion proof made in %.3f ms (p99 %.3f, max %.3f),"
+                            + " %s bytes; consistency proof in %.3f ms (p99 %.3f); every one verified%n",
                     leaves,
                     PROOFS,
                     inclusion.percentile(0.5),

@@ -49,7 +49,7 @@ final class ReceiptVerificationBench {
         byte[] file = Files.readAllBytes(receipt);
         LatencyHistogram times = timeVerification(new ReceiptVerifier(List.of(key), policy), file);
         System.out.printf(
-                "VERIFY a receipt of %d bytes, two witnesses asked for by policy: checked in %.3f ms (99 %% within %.3f)%n",
+                "VERIFY a receipt of %d bytes, two witnesses required by the policy: checked in %.3f ms (p99 %.3f)%n",
                 file.length,
                 times.percentile(0.5),
                 times.percentile(0.99));

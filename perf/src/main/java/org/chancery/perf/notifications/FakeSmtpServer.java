@@ -66,7 +66,7 @@ final class FakeSmtpServer implements AutoCloseable {
         StringBuilder message = new StringBuilder();
         for (String line = in.readLine(); !".".equals(line); line = in.readLine()) {
             if (line == null) {
-                throw new IOException("half a message");
+                throw new IOException("truncated message");
             }
             message.append(line).append('\n');
         }

@@ -56,7 +56,7 @@ public final class NotificationBench {
         try (FakeSmtpServer smtp = new FakeSmtpServer(Duration.ofMillis(mailMillis), bench::onMail);
                 EmbeddedApplication application = startApplication(directory, smtp.port())) {
             bench.prepare(application.bean(Engine.class));
-            System.out.printf("The mail server takes %d ms over each message; the aim is 60 s%n", mailMillis);
+            System.out.printf("The mail server takes %d ms per message; the target is 60 s%n", mailMillis);
             bench.measureSequential();
             bench.measureBurst(burst);
         } finally {
@@ -126,7 +126,7 @@ public final class NotificationBench {
         Submission submission = new Submission(load.submit(client, serial.incrementAndGet()), System.nanoTime());
         if (notifications.list(RegistrationWorkload.founder(client), 25).stream()
                 .noneMatch(notification -> notification.caseNumber().equals(submission.number()))) {
-            throw new IllegalStateException(submission.number() + " is filed, and its notice is not there");
+            throw new IllegalStateException(submission.number() + " was submitted, but its notification is missing");
         }
         listed.record(System.nanoTime() - submission.nanos());
         return submission;

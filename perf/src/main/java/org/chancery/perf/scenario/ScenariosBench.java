@@ -59,12 +59,12 @@ public final class ScenariosBench {
     }
 
     private static void measure(ScenarioService scenarios, ModelFiles files) {
-        report("making ready, while the tab opens", 1, round -> {
+        report("preparation, while the tab opens", 1, round -> {
             long start = System.nanoTime();
             scenarios.prepare(ANALYST, files);
             return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         });
-        report("bank-rejects, the first of this node", 1, round -> time(scenarios, files, LONGEST));
+        report("bank-rejects, first run on this node", 1, round -> time(scenarios, files, LONGEST));
         report("bank-rejects again", ROUNDS, round -> time(scenarios, files, LONGEST));
         report("bank-rejects after a change of the model", ROUNDS, round -> {
             String changed = files.texts().get("est.bpmn") + "<!-- " + round + " -->";

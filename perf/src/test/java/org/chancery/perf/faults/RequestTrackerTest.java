@@ -18,7 +18,7 @@ class RequestTrackerTest {
                 .isEmpty();
 
         assertThat(requests.failed()).isOne();
-        assertThat(requests.toString()).startsWith("3 requests: 1 answered at once, 1 when repeated, 1 failed;");
+        assertThat(requests.toString()).startsWith("3 requests: 1 succeeded at once, 1 after a retry, 1 failed;");
     }
 
     private Optional<String> requestWithResponses(String... responses) {
