@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.audit.StructuredMessage;
 import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.ConformanceFinding;
-import org.chancery.ledger.StructuredMessage;
 
 /**
  * Provides the conformance findings, recorded deviations and certificates of cases (I5).

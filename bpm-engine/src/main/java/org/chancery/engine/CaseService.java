@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.audit.CaseProofPage;
 import org.chancery.ledger.Receipt;
-import org.chancery.ledger.proof.CaseProofPage;
 
 /** Starts and queries cases. A case is an application being processed by a service. */
 public interface CaseService {

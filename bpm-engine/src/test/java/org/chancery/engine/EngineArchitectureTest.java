@@ -99,6 +99,7 @@ class EngineArchitectureTest {
             .onlyDependOnClassesThat(resideInAnyPackage(
                             "java..",
                             "org.chancery.engine.conformance..",
+                            "org.chancery.audit",
                             "org.chancery.ledger",
                             "org.operaton.bpm.model..",
                             "org.camunda.feel..",

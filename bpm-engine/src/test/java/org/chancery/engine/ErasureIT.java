@@ -32,6 +32,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.chancery.audit.CaseProofVerifier;
+import org.chancery.audit.CaseVerdict;
 import org.chancery.engine.CaseService.Field;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
@@ -128,7 +130,7 @@ class ErasureIT {
         assertThat(report.differences()).isEmpty();
         assertThat(report.erasedFields()).isEqualTo(2);
 
-        ReceiptVerifier verifier = new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey())));
+        CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey()))));
         for (long leaf : leaves(engine, number)) {
             String receipt = receipt(engine, number, leaf);
             assertThat(verifier.verify(receipt.getBytes(StandardCharsets.UTF_8)))
@@ -334,11 +336,11 @@ class ErasureIT {
                 Engine engine = start(ledgerNode)) {
             assertTwoSubjectsErased(ledgerNode, engine, number);
             assertNoKeyOrPlaintextOnDisk(keys);
-            ReceiptVerifier verifier = new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey())));
+            CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey()))));
             assertThat(issued).hasSizeGreaterThan(2);
             for (byte[] file : issued) {
                 assertThat(verifier.verify(file))
-                        .isInstanceOfAny(ReceiptVerdict.Valid.class, ReceiptVerdict.ValidCase.class);
+                        .isInstanceOfAny(ReceiptVerdict.Valid.class, CaseVerdict.ValidCase.class);
             }
         }
         assertThat(subjectsByField(number)).isEqualTo(persons);
@@ -368,7 +370,7 @@ class ErasureIT {
             assertThat(countFilesWith(key)).isZero();
             String certificate = certificate(engine, id);
             assertThat(certificate).contains("\"pending\":[]", "voter-3");
-            ReceiptVerifier verifier = new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey())));
+            CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey()))));
             assertThat(verifier.verify(certificate.getBytes(StandardCharsets.UTF_8)))
                     .isInstanceOf(ReceiptVerdict.Valid.class);
         }

@@ -17,7 +17,7 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
-import org.chancery.ledger.verify.ConformanceStatementFactory;
+import org.chancery.ledger.attestation.ConformanceStatementFactory;
 
 /** Witnesses whose signatures and statements are set by the test. */
 final class FakeWitnesses implements WitnessService {

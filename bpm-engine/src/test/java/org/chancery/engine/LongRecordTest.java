@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import org.chancery.audit.CaseProofVerifier;
+import org.chancery.audit.CaseVerdict;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
@@ -66,11 +68,11 @@ class LongRecordTest {
                     .complete(AMR_LI, engine.tasks().inbox(AMR_LI).getFirst().id(), Map.of("about", "县"));
             Receipt latest = engine.cases().latestStatus(submitted).orElseThrow();
             assertThat(latest.text()).contains("\"transitionsHash\"").doesNotContain("\"visit\"");
-            ReceiptVerifier verifier = new ReceiptVerifier(List.of(ledger.logKey()));
+            CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(ledger.logKey())));
             ReceiptVerdict.Valid later = (ReceiptVerdict.Valid) verifier.verify(utf8(latest));
             assertThat(verifier.verify(utf8(engine.ledger().receipt(submitted)), List.of(later)))
                     .isInstanceOfSatisfying(
-                            ReceiptVerdict.Revoked.class,
+                            CaseVerdict.Revoked.class,
                             revoked -> assertThat(revoked.status()).isEqualTo("GRANTED"));
             assertThat(engine.cases().auditTrail(FOUNDER, number))
                     .as("each step once")

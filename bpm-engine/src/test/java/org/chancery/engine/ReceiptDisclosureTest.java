@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.chancery.audit.CaseProofVerifier;
+import org.chancery.audit.CaseVerdict;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
@@ -71,7 +73,7 @@ class ReceiptDisclosureTest {
         Map<String, CommittedValue> values = new TreeMap<>();
         for (long leaf : leaves()) {
             byte[] file = engine.cases().receipt(actor, number, leaf).text().getBytes(StandardCharsets.UTF_8);
-            ReceiptVerdict verdict = new ReceiptVerifier(List.of(ledger.logKey())).verify(file);
+            ReceiptVerdict verdict = new CaseProofVerifier(new ReceiptVerifier(List.of(ledger.logKey()))).verify(file);
             assertThat(verdict).isInstanceOf(ReceiptVerdict.Valid.class);
             ((ReceiptVerdict.Valid) verdict).values().forEach(value -> values.put(value.name(), value));
         }
@@ -121,8 +123,8 @@ class ReceiptDisclosureTest {
                 .proofPage(FOUNDER, number)
                 .html("http://localhost/verify", ledger.logKey().text(), ZoneOffset.UTC);
         byte[] file = html.getBytes(StandardCharsets.UTF_8);
-        ReceiptVerifier verifier = new ReceiptVerifier(List.of(ledger.logKey()));
-        assertThat(verifier.verify(file)).isInstanceOfSatisfying(ReceiptVerdict.ValidCase.class, page -> {
+        CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(ledger.logKey())));
+        assertThat(verifier.verify(file)).isInstanceOfSatisfying(CaseVerdict.ValidCase.class, page -> {
             assertThat(page.records()).extracting(ReceiptVerdict.Valid::index).hasSameSizeAs(leaves());
             Map<String, CommittedValue> values = new TreeMap<>();
             page.records().forEach(record -> record.values().forEach(value -> values.put(value.name(), value)));

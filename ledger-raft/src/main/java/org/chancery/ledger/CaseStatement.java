@@ -2,7 +2,7 @@ package org.chancery.ledger;
 
 /**
  * A conformance checker's statement about an ended case. Signed by a witness, it becomes the case certificate (see
- * {@code org.chancery.ledger.verify.CaseCertificateNote}).
+ * {@code org.chancery.ledger.attestation.CaseCertificateNote}).
  *
  * @param caseName the case's pseudonym
  * @param json the statement as a single-line canonical JSON object (RFC 8785); no personal data

@@ -12,7 +12,7 @@ import java.util.List;
  * @param head the checked tree head, which the witness has also cosigned
  * @param at signing time
  * @param findings all deviations and unchecked entries in log order; never {@link ConformanceFinding.Conformant}
- * @param note the statement as a C2SP signed-note; see {@code org.chancery.ledger.verify.ConformanceNote}
+ * @param note the statement as a C2SP signed-note; see {@code org.chancery.ledger.attestation.ConformanceNote}
  * @param findingsText the published findings list, one per line
  * @param findingsDigest SHA-256 of that list's UTF-8 bytes, as included in the note
  */

@@ -10,7 +10,9 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /** Package dependency rules for the ledger module. */
-@AnalyzeClasses(packages = "org.chancery.ledger", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(
+        packages = {"org.chancery.ledger", "org.chancery.audit"},
+        importOptions = ImportOption.DoNotIncludeTests.class)
 class LedgerArchitectureTest {
 
     @ArchTest
@@ -30,9 +32,38 @@ class LedgerArchitectureTest {
             .resideInAnyPackage(
                     "java..",
                     "javax.crypto..",
-                    "javax.xml.stream..",
                     "org.chancery.ledger.verify..",
                     "org.chancery.ledger");
+
+    @ArchTest
+    static final ArchRule standaloneVerifierDependsOnlyOnJdk = classes()
+            .that()
+            .resideInAnyPackage("org.chancery.audit..", "org.chancery.ledger.attestation..")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                    "java..",
+                    "javax.xml.stream..",
+                    "org.chancery.audit..",
+                    "org.chancery.ledger.attestation..",
+                    "org.chancery.ledger.verify..",
+                    "org.chancery.ledger");
+
+    @ArchTest
+    static final ArchRule ledgerDoesNotInterpretCases = noClasses()
+            .that()
+            .resideInAPackage("org.chancery.ledger..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.chancery.audit..");
+
+    @ArchTest
+    static final ArchRule onlyWitnessesAndAuditUseAttestations = noClasses()
+            .that()
+            .resideOutsideOfPackages("..ledger.attestation..", "..ledger.witness..", "org.chancery.audit..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.chancery.ledger.attestation..");
 
     @ArchTest
     static final ArchRule logDependsOnlyOnJdkAndCrypto = classes()

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import org.chancery.audit.CaseProofPage;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.gate.CommittedValueResolver;
 import org.chancery.engine.gate.PrivatePart;
@@ -20,7 +21,6 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.SubjectKeyStore;
-import org.chancery.ledger.proof.CaseProofPage;
 import org.chancery.ledger.proof.ReceiptContents;
 
 /** Creates receipts for a case's records, disclosing the values that the recipient may see. */

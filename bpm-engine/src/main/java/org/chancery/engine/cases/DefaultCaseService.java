@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.chancery.audit.CaseProofPage;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.DecisionReevaluation;
@@ -25,7 +26,6 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.SubjectKeyStore;
-import org.chancery.ledger.proof.CaseProofPage;
 import org.operaton.bpm.engine.ProcessEngine;
 
 /** Implements the case service. Each call checks what the actor may see and reads in one transaction. */

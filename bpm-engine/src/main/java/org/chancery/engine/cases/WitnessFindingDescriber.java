@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.chancery.audit.StructuredMessage;
 import org.chancery.engine.CaseCertificationService.FindingDescription;
 import org.chancery.engine.conformance.CaseConformance;
 import org.chancery.engine.conformance.CheckerFinding;
@@ -15,7 +16,6 @@ import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.conformance.ModelRef;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.StructuredMessage;
 
 /**
  * Describes the findings in witness statements. A statement gives each as one line of English, which is matched against

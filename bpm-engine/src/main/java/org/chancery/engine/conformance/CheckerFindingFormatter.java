@@ -1,15 +1,15 @@
 package org.chancery.engine.conformance;
 
 import java.util.Locale;
-import org.chancery.ledger.StructuredMessage;
+import org.chancery.audit.StructuredMessage;
 
-/** Formats findings with the messages from {@link org.chancery.ledger.FindingMessages}. */
+/** Formats findings with the messages from {@link org.chancery.audit.FindingMessages}. */
 public final class CheckerFindingFormatter {
 
-    private final org.chancery.ledger.FindingMessages messages;
+    private final org.chancery.audit.FindingMessages messages;
 
     public CheckerFindingFormatter(Locale locale) {
-        messages = new org.chancery.ledger.FindingMessages(locale);
+        messages = new org.chancery.audit.FindingMessages(locale);
     }
 
     /** Returns one sentence, with element ids as they appear in the model. */

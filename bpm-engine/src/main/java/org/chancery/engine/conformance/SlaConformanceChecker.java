@@ -3,7 +3,7 @@ package org.chancery.engine.conformance;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.ledger.SlaClockVerifier;
+import org.chancery.audit.SlaClockVerifier;
 
 /** Checks that a case's deadlines follow from its limits, pauses and calendar, and only its office moved them. */
 final class SlaConformanceChecker {

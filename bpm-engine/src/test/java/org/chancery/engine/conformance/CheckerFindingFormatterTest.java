@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.chancery.ledger.StructuredMessage.Kind;
-import org.chancery.ledger.StructuredMessage.Term;
-import org.chancery.ledger.StructuredMessage.Text;
+import org.chancery.audit.StructuredMessage.Kind;
+import org.chancery.audit.StructuredMessage.Term;
+import org.chancery.audit.StructuredMessage.Text;
 import org.junit.jupiter.api.Test;
 
 /** Tests that every finding has a message in both languages, with the same placeholders. */
@@ -29,7 +29,7 @@ class CheckerFindingFormatterTest {
     private static Properties bundle(String language) throws IOException {
         Properties bundle = new Properties();
         try (Reader reader = new InputStreamReader(
-                org.chancery.ledger.FindingMessages.class.getResourceAsStream("findings_" + language + ".properties"),
+                org.chancery.audit.FindingMessages.class.getResourceAsStream("/org/chancery/ledger/findings_" + language + ".properties"),
                 StandardCharsets.UTF_8)) {
             bundle.load(reader);
         }
@@ -154,8 +154,8 @@ class CheckerFindingFormatterTest {
                         new Term(Kind.FINDING, "skipped", ""),
                         new Term(Kind.OFFICER, "audit AUDITOR", ""),
                         new Term(Kind.OFFICER, "amr ADMINISTRATOR", ""));
-        org.chancery.ledger.FindingMessages chinese =
-                new org.chancery.ledger.FindingMessages(Locale.SIMPLIFIED_CHINESE);
+        org.chancery.audit.FindingMessages chinese =
+                new org.chancery.audit.FindingMessages(Locale.SIMPLIFIED_CHINESE);
         assertThat(chinese.title("skipped")).contains("跳过步骤");
         assertThat(chinese.title("no-such-code")).isEmpty();
         assertThat(chinese.of("what.skipped", "", Map.of())).as("no finding").isEmpty();

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.verify.CaseCertificateNote;
+import org.chancery.ledger.attestation.CaseCertificateNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.witness.ConformanceAttestor;

@@ -1,2 +1,2 @@
-/** Public API for building evidence: disclosed values, batch receipts, proof pages and node signatures. */
+/** Public API for building evidence: disclosed values, batch receipts and node signatures. */
 package org.chancery.ledger.proof;

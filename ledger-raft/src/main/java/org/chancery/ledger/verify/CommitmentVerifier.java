@@ -19,7 +19,7 @@ import org.chancery.ledger.CommittedValue.PersonalField;
  * Verifies that a receipt lists exactly the values its record commits to, each disclosed or withheld, ordered by
  * transition and name. Use only on a proven record.
  */
-final class CommitmentVerifier {
+public final class CommitmentVerifier {
 
     private final List<Commitment> commitments;
 
@@ -30,7 +30,7 @@ final class CommitmentVerifier {
     }
 
     /** @param record canonical JSON */
-    static CommitmentVerifier of(String record) {
+    public static CommitmentVerifier of(String record) {
         List<Commitment> commitments = new ArrayList<>();
         Object transitions = StrictJson.parseObject(record)
                 .<Object>map(fields -> fields.get("transitions"))
@@ -49,7 +49,7 @@ final class CommitmentVerifier {
     }
 
     /** Returns the number of committed values. */
-    int count() {
+    public int count() {
         return commitments.size();
     }
 

@@ -22,7 +22,7 @@ public record KeyHistory(List<String> receipts) {
 
     private static final String FIRST_LINE = "chancery keys v1";
     /** Maximum number of lines, including the header. */
-    static final int MAX_RECEIPTS = 1_000;
+    public static final int MAX_RECEIPTS = 1_000;
 
     public KeyHistory {
         receipts = List.copyOf(receipts);

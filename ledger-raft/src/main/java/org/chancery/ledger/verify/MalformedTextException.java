@@ -23,7 +23,7 @@ public final class MalformedTextException extends Exception {
     }
 
     /** Returns a copy with the line number shifted by this many preceding lines. */
-    MalformedTextException withLineOffset(int lines) {
+    public MalformedTextException withLineOffset(int lines) {
         return new MalformedTextException(line + lines, error);
     }
 }

@@ -28,7 +28,7 @@ public record NodeSignature(String node, VerifierKey key) {
             "\"signature\":\\{\"algorithm\":\"([a-z0-9-]+)\",\"key\":\"([^\"\\\\]+)\",\"value\":\"([A-Za-z0-9+/=]+)\"},");
 
     /** Returns the record's signature if it is present and valid. */
-    static Optional<NodeSignature> findValid(String record) {
+    public static Optional<NodeSignature> findValid(String record) {
         return StrictJson.parseObject(record)
                 .filter(fields -> fields.containsKey(FIELD))
                 .flatMap(fields -> verify(record, fields));

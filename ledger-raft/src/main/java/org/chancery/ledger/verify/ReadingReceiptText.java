@@ -30,7 +30,7 @@ public record ReadingReceiptText(SaltedReading line, long index, List<Hash> proo
     }
 
     /** Parses a receipt in canonical form, without verifying it. */
-    static ReadingReceiptText parse(byte[] file) throws MalformedTextException {
+    public static ReadingReceiptText parse(byte[] file) throws MalformedTextException {
         ReceiptText.LineReader lines = new ReceiptText.LineReader(file, FIRST_LINE);
         SaltedReading line =
                 SaltedReading.parse(lines.next()).orElseThrow(() -> lines.malformed(FormatError.BAD_VALUE));

@@ -19,7 +19,7 @@ import org.chancery.ledger.Hash;
 public record ReceiptText(
         String record, List<CommittedValue> values, long index, List<Hash> proof, CheckpointNote checkpoint) {
 
-    static final String FIRST_LINE = "chancery receipt v2";
+    public static final String FIRST_LINE = "chancery receipt v2";
     static final String PROOF_LINE = "c2sp.org/tlog-proof@v1";
 
     /** Largest receipt in bytes; the longest record with its values and proof needs less. */

@@ -37,21 +37,6 @@ public sealed interface ReceiptVerdict {
     }
 
     /**
-     * All records of a case's proof page were in the log, unaltered.
-     *
-     * @param asOf the earliest checkpoint time of its receipts
-     * @param subject the case's pseudonym
-     * @param url the URL that the page links to; not signed
-     */
-    record ValidCase(Instant asOf, String origin, String subject, List<Valid> records, String url)
-            implements ReceiptVerdict {
-
-        public ValidCase {
-            records = List.copyOf(records);
-        }
-    }
-
-    /**
      * The record was in a side ledger, unaltered, when that ledger was anchored.
      *
      * @param anchor the main ledger entry that holds the anchor
@@ -82,23 +67,13 @@ public sealed interface ReceiptVerdict {
     }
 
     /**
-     * Valid, but a later record of the same case supersedes its status.
-     *
-     * @param receipt the receipt with the old status; for a page, its last record with a status
-     * @param status the new status, as recorded
-     * @param since when it changed
-     * @param byIndex the later record's leaf index
-     */
-    record Revoked(Valid receipt, String status, Instant since, long byIndex) implements ReceiptVerdict {}
-
-    /**
      * A part was altered after signing, or the parts do not belong together.
      *
      * @param field the affected field or names; empty if the proof cannot identify them
      */
     record Altered(Part part, String field) implements ReceiptVerdict {
 
-        Altered(Part part) {
+        public Altered(Part part) {
             this(part, "");
         }
     }
@@ -132,6 +107,9 @@ public sealed interface ReceiptVerdict {
 
     /** Not a well-formed receipt; {@code line} is one-based. */
     record Malformed(int line, FormatError error) implements ReceiptVerdict {}
+
+    /** A verdict of an application that interprets the proven records. {@link ReceiptVerifier} never returns one. */
+    non-sealed interface Interpreted extends ReceiptVerdict {}
 
     /** The part that failed verification. */
     enum Part {

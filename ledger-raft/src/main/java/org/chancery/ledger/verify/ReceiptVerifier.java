@@ -26,15 +26,12 @@ public final class ReceiptVerifier {
     }
 
     /** Returns a verifier that also applies the key history. */
-    ReceiptVerifier withHistory(KeyHistory history) {
+    public ReceiptVerifier withHistory(KeyHistory history) {
         return history.receipts().isEmpty() ? this : new ReceiptVerifier(trust.withHistory(history));
     }
 
-    /** Verifies a {@code .receipt} file or a case's proof page. */
+    /** Verifies a {@code .receipt} file. */
     public ReceiptVerdict verify(byte[] file) {
-        if (ProofPageData.isPage(file)) {
-            return new ProofPageVerifier(this).verify(file);
-        }
         try {
             if (ReadingReceiptText.hasHeader(file)) {
                 ReadingReceiptText receipt = ReadingReceiptText.parse(file);
@@ -68,15 +65,6 @@ public final class ReceiptVerifier {
             throw new MalformedTextException(1, FormatError.NOT_A_RECEIPT);
         }
         return receipt;
-    }
-
-    /**
-     * Verifies a file, taking other records into account.
-     *
-     * @param others valid receipts; if one shows a later change of the case's status, this receipt or page is revoked
-     */
-    public ReceiptVerdict verify(byte[] file, List<ReceiptVerdict.Valid> others) {
-        return StatusRevocationChecker.check(verify(file), others);
     }
 
     private ReceiptVerdict verify(ReceiptText receipt) {
@@ -114,7 +102,7 @@ public final class ReceiptVerifier {
      * Returns whether this is the primary key that signed a valid receipt. If no Ed25519 key of the log is trusted, it
      * is enough that the key signed. For a shard, the key has the main ledger's name.
      */
-    boolean isSigner(String receipt, String key) throws MalformedTextException {
+    public boolean isSigner(String receipt, String key) throws MalformedTextException {
         ReceiptText text = ReceiptText.parse(receipt.getBytes(StandardCharsets.UTF_8));
         Optional<VerifierKey> primary = signers(text).stream().findFirst();
         if (primary.stream().flatMap(trust::sourcesOf).map(VerifierKey::text).anyMatch(key::equals)) {
@@ -134,7 +122,7 @@ public final class ReceiptVerifier {
     }
 
     /** Returns the trusted log keys that signed the receipt, the primary one first; none if it is rejected. */
-    List<VerifierKey> signers(ReceiptText receipt) {
+    public List<VerifierKey> signers(ReceiptText receipt) {
         return LogSignatureCheck.of(receipt.checkpoint(), trust).signers();
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
  * surrogates, allows whitespace between tokens and keeps numbers as written. Produces maps, lists, strings,
  * {@link Number}s and booleans.
  */
-final class StrictJson {
+public final class StrictJson {
 
     /** Deeper nesting than any record has. */
     private static final int MAX_DEPTH = 32;
@@ -22,7 +22,7 @@ final class StrictJson {
     private int position;
 
     /** A number literal, as written. */
-    record Number(String literal) {}
+    public record Number(String literal) {}
 
     private static final class SyntaxException extends RuntimeException {
 
@@ -36,7 +36,7 @@ final class StrictJson {
     }
 
     /** @return empty if the text is not a JSON object */
-    static Optional<Map<String, Object>> parseObject(String text) {
+    public static Optional<Map<String, Object>> parseObject(String text) {
         try {
             StrictJson json = new StrictJson(text);
             json.skipWhitespace();
@@ -49,7 +49,7 @@ final class StrictJson {
     }
 
     /** @return empty if the text is not a single JSON value; {@code null} is a nested empty {@link Optional} */
-    static Optional<Object> parseValue(String text) {
+    public static Optional<Object> parseValue(String text) {
         try {
             StrictJson json = new StrictJson(text);
             Object value = json.parseValue(0);
@@ -212,7 +212,7 @@ final class StrictJson {
     }
 
     /** Quotes a string as specified in RFC 8785 §3.2.2.2. */
-    static String quote(String text) {
+    public static String quote(String text) {
         StringBuilder out = new StringBuilder(text.length() + 2).append('"');
         for (char c : text.toCharArray()) {
             switch (c) {

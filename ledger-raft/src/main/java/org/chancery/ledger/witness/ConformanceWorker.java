@@ -10,7 +10,7 @@ import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.verify.CaseCertificateNote;
+import org.chancery.ledger.attestation.CaseCertificateNote;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

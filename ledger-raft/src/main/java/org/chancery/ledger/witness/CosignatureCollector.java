@@ -23,7 +23,7 @@ import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
-import org.chancery.ledger.verify.CaseCertificateNote;
+import org.chancery.ledger.attestation.CaseCertificateNote;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;

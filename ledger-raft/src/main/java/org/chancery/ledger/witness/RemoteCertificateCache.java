@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.ConformanceStatement;
-import org.chancery.ledger.verify.CaseCertificateNote;
+import org.chancery.ledger.attestation.CaseCertificateNote;
 import org.chancery.ledger.verify.VerifierKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

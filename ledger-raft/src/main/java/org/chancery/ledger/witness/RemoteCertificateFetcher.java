@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
-import org.chancery.ledger.verify.CaseCertificateNote;
+import org.chancery.ledger.attestation.CaseCertificateNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
 

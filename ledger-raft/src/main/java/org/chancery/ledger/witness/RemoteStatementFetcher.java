@@ -5,10 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.ConformanceStatement;
-import org.chancery.ledger.verify.ConformanceNote;
-import org.chancery.ledger.verify.ConformanceStatementFactory;
-import org.chancery.ledger.verify.ConformanceStatementVerifier;
-import org.chancery.ledger.verify.ConformanceStatementVerifier.Outcome;
+import org.chancery.ledger.attestation.ConformanceNote;
+import org.chancery.ledger.attestation.ConformanceStatementFactory;
+import org.chancery.ledger.attestation.ConformanceStatementVerifier;
+import org.chancery.ledger.attestation.ConformanceStatementVerifier.Outcome;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**

@@ -1,6 +1,6 @@
 package org.chancery.ledger.witness;
 
-import org.chancery.ledger.verify.CaseCertificateNote;
+import org.chancery.ledger.attestation.CaseCertificateNote;
 
 /** A remote witness's response cannot be used. The message is one English sentence. */
 class RemoteWitnessException extends Exception {

@@ -7,32 +7,32 @@ import java.security.Signature;
 import java.util.Arrays;
 
 /** A witness with a new key that cosigns any input. */
-final class FakeCosigner {
+public final class FakeCosigner {
 
     private final KeyPair pair;
     private final WitnessKey key;
 
-    FakeCosigner(String name) throws GeneralSecurityException {
+    public FakeCosigner(String name) throws GeneralSecurityException {
         pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         byte[] encoded = pair.getPublic().getEncoded();
         key = new WitnessKey(name, Arrays.copyOfRange(encoded, encoded.length - 32, encoded.length));
     }
 
-    WitnessKey key() {
+    public WitnessKey key() {
         return key;
     }
 
     /** Appends this witness's signature line to a receipt or note. */
-    String cosign(String text, long seconds) throws Exception {
+    public String cosign(String text, long seconds) throws Exception {
         return text + signatureLine(text, seconds);
     }
 
-    String signatureLine(String text, long seconds) throws Exception {
+    public String signatureLine(String text, long seconds) throws Exception {
         return lineWithClaimedTime(text, seconds, seconds);
     }
 
     /** Returns a signature line whose stated time may differ from the signed time. */
-    String lineWithClaimedTime(String text, long claimed, long seconds) throws Exception {
+    public String lineWithClaimedTime(String text, long claimed, long seconds) throws Exception {
         int note = text.lastIndexOf("\n\n", text.lastIndexOf("\n\n") - 1);
         SignedNote checkpoint = SignedNote.parse(note < 0 ? text : text.substring(note + 2));
         Signature signer = Signature.getInstance("Ed25519");

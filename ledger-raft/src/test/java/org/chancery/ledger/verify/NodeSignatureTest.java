@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import org.chancery.audit.VerifyCommand;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;

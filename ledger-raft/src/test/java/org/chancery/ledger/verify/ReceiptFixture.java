@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.chancery.audit.CaseProofVerifier;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogSigningKeys;
@@ -12,15 +13,15 @@ import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
 
 /** A log of up to a few hundred records, with its key, that issues real receipts. */
-final class ReceiptFixture implements AutoCloseable {
+public final class ReceiptFixture implements AutoCloseable {
 
-    static final String ORIGIN = "chancery.example/main";
-    static final Instant SIGNED = Instant.parse("2026-11-24T01:02:03.456Z");
+    public static final String ORIGIN = "chancery.example/main";
+    public static final Instant SIGNED = Instant.parse("2026-11-24T01:02:03.456Z");
 
-    final LogSigningKeys key;
-    final LogStore store;
+    public final LogSigningKeys key;
+    public final LogStore store;
 
-    ReceiptFixture(Path directory, int records) {
+    public ReceiptFixture(Path directory, int records) {
         key = LogSigningKeys.open(directory.resolve("log.p12"), ORIGIN);
         store = LogStore.open(directory.resolve("store"));
         for (int i = 0; i < records; i++) {
@@ -29,25 +30,29 @@ final class ReceiptFixture implements AutoCloseable {
         }
     }
 
-    static String record(int i) {
+    public static String record(int i) {
         return "{\"case\":\"c-" + i % 17 + "\",\"kind\":\"business\",\"note\":\"设立登记\",\"term\":3,\"v\":1}";
     }
 
-    Checkpoint checkpoint(long size) {
+    public Checkpoint checkpoint(long size) {
         return key.sign(new TreeHead(size, store.root(size)), SIGNED);
     }
 
     /** Returns the record's receipt under the latest checkpoint. */
-    byte[] receipt(long index) {
+    public byte[] receipt(long index) {
         return receipt(index, checkpoint(store.head().size()));
     }
 
-    byte[] receipt(long index, Checkpoint checkpoint) {
+    public byte[] receipt(long index, Checkpoint checkpoint) {
         return ReceiptFactory.of(store, index, checkpoint).text().getBytes(StandardCharsets.UTF_8);
     }
 
-    ReceiptVerifier verifier() {
+    public ReceiptVerifier verifier() {
         return new ReceiptVerifier(List.of(key.verifierKey()));
+    }
+
+    public CaseProofVerifier caseVerifier() {
+        return new CaseProofVerifier(verifier());
     }
 
     @Override

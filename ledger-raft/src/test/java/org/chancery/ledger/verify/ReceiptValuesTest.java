@@ -18,6 +18,9 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.audit.CaseVerdict;
+import org.chancery.audit.ProofPageData;
+import org.chancery.audit.VerifyCommand;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Disclosure;
 import org.chancery.ledger.CommittedValue.PersonalField;
@@ -106,7 +109,7 @@ class ReceiptValuesTest {
     }
 
     private ReceiptVerdict verify(String text) {
-        return log.verifier().verify(text.getBytes(StandardCharsets.UTF_8));
+        return log.caseVerifier().verify(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private ReceiptVerdict verifyWithValues(UnaryOperator<List<CommittedValue>> change) {
@@ -178,7 +181,7 @@ class ReceiptValuesTest {
             for (int bit = 0; bit < 8; bit++, tried++) {
                 byte[] changed = bytes.clone();
                 changed[at] ^= (byte) (1 << bit);
-                assertThat(log.verifier().verify(changed))
+                assertThat(log.caseVerifier().verify(changed))
                         .as("byte " + at + " bit " + bit)
                         .isNotInstanceOf(ReceiptVerdict.Valid.class);
             }
@@ -235,7 +238,7 @@ class ReceiptValuesTest {
         String note = other.sign(log.store.head(), java.time.Instant.parse("2026-11-24T01:02:03Z"))
                 .note();
         byte[] both = (receipt.text() + note.substring(note.indexOf("\n\n") + 2)).getBytes(StandardCharsets.UTF_8);
-        assertThat(log.verifier().verify(both)).as("a stranger's line").isInstanceOf(ReceiptVerdict.Valid.class);
+        assertThat(log.caseVerifier().verify(both)).as("a stranger's line").isInstanceOf(ReceiptVerdict.Valid.class);
         for (List<VerifierKey> known : List.of(
                 List.of(log.key.verifierKey(), other.verifierKey()),
                 List.of(other.verifierKey(), log.key.verifierKey()))) {
@@ -250,17 +253,17 @@ class ReceiptValuesTest {
         ReceiptVerdict.Valid first = (ReceiptVerdict.Valid) verify(receipt.text());
         ReceiptVerdict.Valid second = (ReceiptVerdict.Valid) verify(later.text());
         byte[] bytes = receipt.text().getBytes(StandardCharsets.UTF_8);
-        assertThat(log.verifier().verify(bytes, List.of(second)))
-                .isEqualTo(new ReceiptVerdict.Revoked(
+        assertThat(log.caseVerifier().verify(bytes, List.of(second)))
+                .isEqualTo(new CaseVerdict.Revoked(
                         first, "GRANTED", java.time.Instant.parse("2026-11-24T01:00:00Z"), 6));
-        assertThat(log.verifier().verify(later.text().getBytes(StandardCharsets.UTF_8), List.of(first)))
+        assertThat(log.caseVerifier().verify(later.text().getBytes(StandardCharsets.UTF_8), List.of(first)))
                 .isEqualTo(second);
         Receipt same = append(record("OPEN", ""), List.of());
-        assertThat(log.verifier().verify(bytes, List.of((ReceiptVerdict.Valid) verify(same.text()), second)))
+        assertThat(log.caseVerifier().verify(bytes, List.of((ReceiptVerdict.Valid) verify(same.text()), second)))
                 .as("the newest counts")
                 .isEqualTo(first);
         Receipt foreign = append(record("REFUSED", "").replace("c1", "c2"), List.of());
-        assertThat(log.verifier().verify(bytes, List.of((ReceiptVerdict.Valid) verify(foreign.text()))))
+        assertThat(log.caseVerifier().verify(bytes, List.of((ReceiptVerdict.Valid) verify(foreign.text()))))
                 .isEqualTo(first);
     }
 
@@ -269,17 +272,17 @@ class ReceiptValuesTest {
         byte[] bytes = receipt.text().getBytes(StandardCharsets.UTF_8);
         ReceiptVerdict.Valid first = (ReceiptVerdict.Valid) verify(receipt.text());
         Receipt both = append(twoCaseRecord("c1", "REFUSED", "c2", "GRANTED"), List.of());
-        assertThat(log.verifier().verify(bytes, List.of((ReceiptVerdict.Valid) verify(both.text()))))
+        assertThat(log.caseVerifier().verify(bytes, List.of((ReceiptVerdict.Valid) verify(both.text()))))
                 .as("the case's own transition counts, not the last of the record")
-                .isEqualTo(new ReceiptVerdict.Revoked(
+                .isEqualTo(new CaseVerdict.Revoked(
                         first, "REFUSED", java.time.Instant.parse("2026-11-24T01:00:00Z"), 6));
         Receipt others = append(twoCaseRecord("c3", "REFUSED", "c2", "REFUSED"), List.of());
         ReceiptVerdict.Valid foreign = (ReceiptVerdict.Valid) verify(others.text());
-        assertThat(log.verifier().verify(bytes, List.of(foreign))).isEqualTo(first);
-        assertThat(log.verifier().verify(both.text().getBytes(StandardCharsets.UTF_8), List.of(foreign)))
+        assertThat(log.caseVerifier().verify(bytes, List.of(foreign))).isEqualTo(first);
+        assertThat(log.caseVerifier().verify(both.text().getBytes(StandardCharsets.UTF_8), List.of(foreign)))
                 .as("one of its cases has another status by now")
                 .isInstanceOfSatisfying(
-                        ReceiptVerdict.Revoked.class,
+                        CaseVerdict.Revoked.class,
                         revoked -> assertThat(revoked.byIndex()).isEqualTo(7));
     }
 

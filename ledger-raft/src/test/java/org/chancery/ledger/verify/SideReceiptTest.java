@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import org.chancery.audit.VerifyCommand;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.SideLedgerAnchor;

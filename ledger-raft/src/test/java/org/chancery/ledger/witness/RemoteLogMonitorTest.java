@@ -17,7 +17,7 @@ import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceCheckerFactory;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
-import org.chancery.ledger.verify.ConformanceNote;
+import org.chancery.ledger.attestation.ConformanceNote;
 import org.chancery.ledger.verify.MerkleHasher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

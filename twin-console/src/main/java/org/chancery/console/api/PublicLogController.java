@@ -126,7 +126,7 @@ class PublicLogController {
                 .toList();
     }
 
-    /** Returns a statement by signing key id, in the format of {@code org.chancery.ledger.verify.ConformanceNote}. */
+    /** Returns a statement by signing key id, in the format of {@code org.chancery.ledger.attestation.ConformanceNote}. */
     @GetMapping("/lawfulness/{keyId:[0-9a-f]{8}}")
     ResponseEntity<String> statement(
             @PathVariable String keyId, @RequestParam(defaultValue = ShardRegistry.MAIN) String shard) {

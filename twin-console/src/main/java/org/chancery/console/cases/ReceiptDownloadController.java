@@ -2,13 +2,13 @@ package org.chancery.console.cases;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import org.chancery.audit.CaseProofPage;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.api.LogKeyFile;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.Receipt;
-import org.chancery.ledger.proof.CaseProofPage;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;

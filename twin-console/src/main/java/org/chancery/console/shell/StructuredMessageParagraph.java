@@ -3,7 +3,7 @@ package org.chancery.console.shell;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
-import org.chancery.ledger.StructuredMessage;
+import org.chancery.audit.StructuredMessage;
 
 /** Renders a message about a case with display names. Each name's tooltip shows the recorded value. */
 public final class StructuredMessageParagraph extends Paragraph {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import org.chancery.ledger.FindingMessages;
-import org.chancery.ledger.StructuredMessage;
+import org.chancery.audit.FindingMessages;
+import org.chancery.audit.StructuredMessage;
 import org.chancery.ledger.TextSanitizer;
 
 /**

@@ -8,7 +8,7 @@ import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.verify.ConformanceStatementFactory;
+import org.chancery.ledger.attestation.ConformanceStatementFactory;
 import org.junit.jupiter.api.Test;
 
 /** Findings from several witnesses appear once on the ledger page, as either agreed or disputed. */

@@ -7,10 +7,10 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.chancery.audit.FindingMessages;
+import org.chancery.audit.StructuredMessage;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelService;
-import org.chancery.ledger.FindingMessages;
-import org.chancery.ledger.StructuredMessage;
 import org.junit.jupiter.api.Test;
 
 /** Tests how witness findings are displayed: ids are replaced by names, but persons are never named. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.chancery.ledger.proof.CaseProofPage;
+import org.chancery.audit.CaseProofPage;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestSeed;

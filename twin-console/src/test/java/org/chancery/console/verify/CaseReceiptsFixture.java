@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.chancery.audit.CaseProofPage;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Disclosure;
@@ -27,7 +28,6 @@ import org.chancery.ledger.Salt;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
-import org.chancery.ledger.proof.CaseProofPage;
 import org.chancery.ledger.proof.NodeSigningKey;
 import org.chancery.ledger.proof.ReceiptContents;
 

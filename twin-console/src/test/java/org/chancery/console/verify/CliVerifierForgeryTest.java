@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.chancery.audit.CaseProofVerifier;
+import org.chancery.audit.CaseVerdict;
 import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.VerifierKey;
@@ -31,7 +33,7 @@ class CliVerifierForgeryTest {
             WitnessPolicy policy = WitnessPolicy.parse(genuine.signers.policy());
             List<VerifierKey> logs =
                     policy.logs().stream().map(WitnessPolicy.Log::key).toList();
-            ReceiptVerifier verifier = new ReceiptVerifier(logs, policy);
+            CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(logs, policy));
             ForgedReceipts forgeries = new ForgedReceipts(genuine, forger, seed);
             for (byte[] base : forgeries.bases()) {
                 assertThat(isAccepted(verifier.verify(base))).isTrue();
@@ -52,8 +54,8 @@ class CliVerifierForgeryTest {
 
     private static boolean isAccepted(ReceiptVerdict verdict) {
         return verdict instanceof ReceiptVerdict.Valid
-                || verdict instanceof ReceiptVerdict.ValidCase
-                || verdict instanceof ReceiptVerdict.Revoked;
+                || verdict instanceof CaseVerdict.ValidCase
+                || verdict instanceof CaseVerdict.Revoked;
     }
 
     @Test
@@ -79,7 +81,7 @@ class CliVerifierForgeryTest {
     void pageTakesItsLabelsFromItsOwnLog() throws Exception {
         try (CaseReceiptsFixture genuine = new CaseReceiptsFixture(directory)) {
             CheckpointSignersFixture side = CheckpointSignersFixture.generate(forger, "chancery.example/side");
-            ReceiptVerifier verifier = new ReceiptVerifier(List.of(genuine.signers.logKey(), side.logKey()));
+            CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(genuine.signers.logKey(), side.logKey())));
             assertThat(isAccepted(verifier.verify(CheckpointSignersFixture.utf8(genuine.html()))))
                     .isTrue();
             assertThat(verifier.verify(CheckpointSignersFixture.utf8(genuine.htmlWithLabelsFrom(side, forger))))
@@ -90,7 +92,7 @@ class CliVerifierForgeryTest {
     @Test
     void aChangeIsReported() throws Exception {
         try (CaseReceiptsFixture genuine = new CaseReceiptsFixture(directory)) {
-            ReceiptVerifier verifier = new ReceiptVerifier(List.of(genuine.signers.logKey()));
+            CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(genuine.signers.logKey())));
             String html = genuine.html();
             assertThat(verifier.verify(CheckpointSignersFixture.utf8(html.replace("<body>", "<body class=\"x\">"))))
                     .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.PAGE, ""));

@@ -10,12 +10,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.chancery.audit.CaseProofPage;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.ReceiptFactory;
-import org.chancery.ledger.proof.CaseProofPage;
 import org.chancery.ledger.proof.ReceiptContents;
 import org.chancery.ledger.verify.MerkleHasher;
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.audit.CaseProofVerifier;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.LogSigningKeys;
@@ -288,7 +289,7 @@ final class LogKeyVectors {
             String officers,
             String receipt) {
         VerifierTrust settled = known.withHistory(history);
-        ReceiptVerdict verdict = new ReceiptVerifier(settled).verify(receipt.getBytes(StandardCharsets.UTF_8));
+        ReceiptVerdict verdict = new CaseProofVerifier(new ReceiptVerifier(settled)).verify(receipt.getBytes(StandardCharsets.UTF_8));
         String expected = Stream.concat(
                         Stream.of(describe(verdict)),
                         settled.revocations().events().stream()

@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.chancery.audit.CaseProofPage;
+import org.chancery.audit.CaseProofVerifier;
+import org.chancery.audit.CaseVerdict;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
-import org.chancery.ledger.proof.CaseProofPage;
 import org.chancery.ledger.verify.KeyChangeRecordFixture;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
@@ -190,9 +192,9 @@ class LogKeysBrowserIT {
             page.locator("#key-files").setInputFiles(neither);
             page.getByText("Not taken into account, since this is neither").waitFor();
         }
-        ReceiptVerdict offline = new ReceiptVerifier(List.of(before.logKey()))
+        ReceiptVerdict offline = new CaseProofVerifier(new ReceiptVerifier(List.of(before.logKey())))
                 .verify(Files.readAllBytes(directory.resolve("case.html")));
-        assertThat(offline).isInstanceOf(ReceiptVerdict.ValidCase.class);
+        assertThat(offline).isInstanceOf(CaseVerdict.ValidCase.class);
     }
 
     /** Malformed or misleading files must be accepted by both verifiers or by neither. */
@@ -344,8 +346,8 @@ class LogKeysBrowserIT {
                     before.logKey().text(),
                     new KeyHistory(List.of(bridge)).text(),
                     ZoneOffset.UTC);
-            assertThat(new ReceiptVerifier(List.of(before.logKey())).verify(CheckpointSignersFixture.utf8(html)))
-                    .isInstanceOf(ReceiptVerdict.ValidCase.class);
+            assertThat(new CaseProofVerifier(new ReceiptVerifier(List.of(before.logKey()))).verify(CheckpointSignersFixture.utf8(html)))
+                    .isInstanceOf(CaseVerdict.ValidCase.class);
             Object verdict = page.evaluate(
                     "async ([html, key]) => { const trust = await chancery.parseTrust(key);"
                             + " const [, block] = /id=\"chancery-case\">([^<]*)</.exec(html);"

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.chancery.audit.CaseProofPage;
+import org.chancery.audit.CaseProofVerifier;
+import org.chancery.audit.CaseVerdict;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.ReceiptFactory;
-import org.chancery.ledger.proof.CaseProofPage;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
 import org.chancery.ledger.verify.MalformedTextException;
@@ -120,8 +122,8 @@ class ShardReceiptBrowserIT {
         Receipt granted = receipt(0, first.log(), EAST);
         String html = new CaseProofPage(List.of(granted), Optional.empty(), Map.of())
                 .html(browser.baseUrl("plain.test") + "en", first.logKey().text(), ZoneOffset.UTC);
-        assertThat(new ReceiptVerifier(List.of(first.logKey())).verify(CheckpointSignersFixture.utf8(html)))
-                .isInstanceOf(ReceiptVerdict.ValidCase.class);
+        assertThat(new CaseProofVerifier(new ReceiptVerifier(List.of(first.logKey()))).verify(CheckpointSignersFixture.utf8(html)))
+                .isInstanceOf(CaseVerdict.ValidCase.class);
         browser.serve("/page", "text/html", html);
         browser.serve("/log.policy", "text/plain", first.policy());
         browser.serveScreen("/en", "en", "UTC");
@@ -168,7 +170,7 @@ class ShardReceiptBrowserIT {
         VerifierTrust trust = VerifierTrust.of(
                 parsed.logs().stream().map(WitnessPolicy.Log::key).toList(), parsed);
         ReceiptVerdict original =
-                new ReceiptVerifier(trust.withHistory(history)).verify(CheckpointSignersFixture.utf8(receipt.text()));
+                new CaseProofVerifier(new ReceiptVerifier(trust.withHistory(history))).verify(CheckpointSignersFixture.utf8(receipt.text()));
         String browserVerdict = (String) verifierPage.evaluate("""
                 async ([receipt, policy, history]) =>
                   (await chancery.verify(new TextEncoder().encode(receipt), await chancery.trusting(policy, history))).verdict""", List.of(receipt.text(), policy, history.text()));

@@ -10,7 +10,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.chancery.ledger.proof.CaseProofPage;
+import org.chancery.audit.CaseProofPage;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;

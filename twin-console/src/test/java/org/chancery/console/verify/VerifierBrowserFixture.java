@@ -23,8 +23,8 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.chancery.audit.CaseProofPage;
 import org.chancery.console.SharedChromium;
-import org.chancery.ledger.proof.CaseProofPage;
 
 /**
  * Chromium and a small server with the verifier's script: at {@code plain.test} over plain HTTP, without WebCrypto, and

@@ -1,0 +1,69 @@
+package org.chancery.audit;
+
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.Receipt;
+import org.chancery.ledger.verify.KeyHistory;
+import org.chancery.ledger.verify.MalformedTextException;
+
+/**
+ * A self-contained HTML proof of a case. It embeds the receipts, the files that name the case's elements and fields,
+ * and a script that verifies everything offline in any browser.
+ *
+ * @param receipts receipts of the case's records in log order, with their values disclosed or withheld
+ * @param deployment receipt of the record that deployed the model; empty if there are no files
+ * @param files files of that deployment by name
+ */
+public record CaseProofPage(List<Receipt> receipts, Optional<Receipt> deployment, Map<String, String> files) {
+
+    /** The content of {@code log.keys} before any key change. */
+    public static final String EMPTY_HISTORY = KeyHistory.NONE.text();
+
+    public CaseProofPage {
+        receipts = List.copyOf(receipts);
+        files = Map.copyOf(files);
+    }
+
+    /**
+     * Renders the page.
+     *
+     * @param url URL of the public verification page, encoded in the QR code: http or https, at most 200 characters
+     * @param key verifier key of the log
+     * @param zone time zone for displayed times
+     */
+    public String html(String url, String key, ZoneId zone) {
+        return html(url, key, EMPTY_HISTORY, zone);
+    }
+
+    /**
+     * Like {@link #html(String, String, ZoneId)}, for a log that has rotated its key.
+     *
+     * @param history current content of {@code log.keys}, which lets readers who trust an earlier key verify the page
+     * @throws LedgerException.Unavailable if the history is malformed
+     */
+    public String html(String url, String key, String history, ZoneId zone) {
+        List<String> texts = receipts.stream().map(Receipt::text).toList();
+        String deployed = deployment.map(Receipt::text).orElse("");
+        try {
+            KeyHistory keys = KeyHistory.parse(history);
+            return new ProofPageData(url, key, texts, deployed, new TreeMap<>(files), keys, zone.getId()).render();
+        } catch (MalformedTextException e) {
+            throw new LedgerException.Unavailable(
+                    "log.keys is damaged (line " + e.line() + "): restore it or move it away", e);
+        }
+    }
+
+    /** Returns the verification script, for other pages that verify receipts. */
+    public static String script() {
+        return ProofPageData.resource("verify.js");
+    }
+
+    /** Returns the SHA-256 of each version's page template (the page without its proofs), in hex, one per line. */
+    public static String templateHashes() {
+        return ProofPageData.resource("pages.txt");
+    }
+}

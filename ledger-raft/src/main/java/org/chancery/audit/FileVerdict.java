@@ -1,0 +1,58 @@
+package org.chancery.audit;
+
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.chancery.ledger.verify.ReceiptVerdict;
+
+/**
+ * The verdict on one of several files that are cross-checked against each other.
+ *
+ * @param individualVerdict the verdict on the file by itself
+ * @param verdict the verdict given the other files
+ */
+record FileVerdict(Path name, byte[] bytes, ReceiptVerdict individualVerdict, ReceiptVerdict verdict) {
+
+    /** A file's name and content. */
+    record InputFile(Path name, byte[] bytes) {}
+
+    /** Verifies the files and returns the one to report: a failing one if there is any, otherwise the first. */
+    static FileVerdict of(List<InputFile> files, CaseProofVerifier verifier) {
+        List<ReceiptVerdict> individual =
+                files.stream().map(file -> verifier.verify(file.bytes())).toList();
+        List<ReceiptVerdict.Valid> records =
+                individual.stream().flatMap(FileVerdict::records).toList();
+        return Stream.iterate(0, i -> i < files.size(), i -> i + 1)
+                .map(i -> new FileVerdict(
+                        files.get(i).name(),
+                        files.get(i).bytes(),
+                        individual.get(i),
+                        StatusRevocationChecker.check(individual.get(i), records)))
+                .min(Comparator.comparingInt(FileVerdict::rank))
+                .orElseThrow();
+    }
+
+    /** Returns the proven records. All of a page's count, since they may also update other cases. */
+    private static Stream<ReceiptVerdict.Valid> records(ReceiptVerdict verdict) {
+        return switch (verdict) {
+            case ReceiptVerdict.Valid valid -> Stream.of(valid);
+            case CaseVerdict.ValidCase page -> page.records().stream();
+            default -> Stream.empty();
+        };
+    }
+
+    boolean isValid() {
+        return verdict instanceof ReceiptVerdict.Valid
+                || verdict instanceof CaseVerdict.ValidCase
+                || verdict instanceof ReceiptVerdict.Anchored
+                || verdict instanceof ReceiptVerdict.Measured;
+    }
+
+    private int rank() {
+        if (isValid()) {
+            return 2;
+        }
+        return verdict instanceof CaseVerdict.Revoked ? 1 : 0;
+    }
+}
