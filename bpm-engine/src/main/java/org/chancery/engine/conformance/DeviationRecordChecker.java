@@ -153,7 +153,7 @@ final class DeviationRecordChecker {
         return String.valueOf(leaf).equals(number(step, "of"))
                 && element.equals(step.element())
                 && Objects.equals(code, step.text("code"))
-                && fingerprint.equals(step.text("mark"));
+                && step.text("mark").equals(fingerprint);
     }
 
     private static Map<String, String> referenceDetails(RecordStep step) {

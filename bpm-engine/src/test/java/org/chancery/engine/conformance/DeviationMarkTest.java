@@ -21,7 +21,7 @@ class DeviationMarkTest {
         return found;
     }
 
-    /** @param mark the deviation's mark, or empty to omit it */
+    /** @param mark the deviation's mark, or empty to leave it out */
     private void checkStep(long leaf, String type, String person, String mark, String more) throws Exception {
         String record = "{\"v\":3,\"id\":\"x\",\"kind\":\"business\",\"time\":\"2030-01-01T00:00:00Z\",\"case\":\"c\","
                 + "\"actor\":{\"org\":\"audit\",\"key\":\"" + person + "\"},\"transitions\":[{\"type\":\"" + type
@@ -75,11 +75,12 @@ class DeviationMarkTest {
     }
 
     @Test
-    void recordingWithoutAMarkRecordsNothing() throws Exception {
+    void unmarkedRecordingCoversNoDeviation() throws Exception {
         CheckerFinding one = deviation(0, "age");
         checkStep(4, "deviation-proposed", "a", "", "");
         checkStep(5, "deviation-recorded", "b", "", ",\"proposal\":4");
         assertThat(findings.all().getLast().code()).isEqualTo("record-unfounded");
         assertThat(isOpen(one)).isTrue();
+        assertThat(isOpen(other)).isTrue();
     }
 }

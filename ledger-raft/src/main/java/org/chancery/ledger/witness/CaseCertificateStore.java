@@ -2,19 +2,17 @@ package org.chancery.ledger.witness;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.ledger.Hash;
+import org.chancery.ledger.Sha256;
+import org.chancery.ledger.attestation.CaseCertificateNote;
 import org.chancery.ledger.log.DiskIo;
 import org.chancery.ledger.log.FileSystemDiskIo;
-import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.MerkleHasher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +37,7 @@ final class CaseCertificateStore {
 
     /** Returns a case's name in paths and URLs: the lower-case hex SHA-256 of its pseudonym. */
     static String hash(String caseName) {
-        return new Hash(MerkleHasher.sha256(caseName.getBytes(StandardCharsets.UTF_8))).hex();
+        return Sha256.hex(caseName);
     }
 
     /** Finds a case's certificate; empty if it is unreadable or concerns another case. */
@@ -86,7 +84,7 @@ final class CaseCertificateStore {
     void save(CaseCertificateNote certificate) throws IOException {
         Path file = file(hash(certificate.caseName()));
         disk.createDirectories(file.getParent());
-        disk.writeAtomically(file, List.of(certificate.note().render().getBytes(StandardCharsets.UTF_8)));
+        disk.writeText(file, certificate.note().render());
     }
 
     /** Deletes a certificate, which works even on a full disk. */

@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.verify.CanonicalParser;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.WitnessKey;
 
 /**
@@ -38,18 +37,11 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
     }
 
     private static String handle(Witness witness, byte[] body) {
-        try {
-            return switch (witness.addCheckpoint(AddCheckpointRequest.parse(body))) {
-                case AddCheckpointResponse.Cosigned cosigned ->
-                    "200\n" + cosigned.signature().line();
-                case AddCheckpointResponse.Conflict conflict -> "409\n" + conflict.size();
-                case AddCheckpointResponse.Rejected rejected ->
-                    rejected.reason().status() + "\n" + rejected.reason().text();
-            };
-        } catch (MalformedTextException e) {
-            return AddCheckpointResponse.Reason.MALFORMED.status() + "\n"
-                    + AddCheckpointResponse.Reason.MALFORMED.text();
-        }
+        return switch (witness.addCheckpoint(body)) {
+            case AddCheckpointResponse.Cosigned(var signature) -> OK + signature.line();
+            case AddCheckpointResponse.Conflict(long size) -> "409\n" + size;
+            case AddCheckpointResponse.Rejected(var reason) -> reason.status() + "\n" + reason.text();
+        };
     }
 
     @Override
@@ -64,16 +56,16 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
             case "409" ->
                 new AddCheckpointResponse.Conflict(CanonicalParser.number(body)
                         .orElseThrow(
-                                () -> new LedgerException.Unavailable(member + " returned 409 without a size", null)));
+                                () -> new LedgerException.Unavailable(member + " returned 409 without a size")));
             default ->
                 throw new LedgerException.Unavailable(
-                        "The witness of " + member + " did not cosign: " + status + " " + body, null);
+                        "The witness of " + member + " did not cosign: " + status + " " + body);
         };
     }
 
     @Override
     public Optional<byte[]> read(String path, int maxBytes) throws IOException {
-        byte[] response = ask(path);
+        byte[] response = requestFile(path);
         String status = new String(response, 0, Math.min(response.length, OK.length()), StandardCharsets.UTF_8);
         if (status.equals(NOT_FOUND)) {
             return Optional.empty();
@@ -84,7 +76,7 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
         return Optional.of(Arrays.copyOfRange(response, OK.length(), response.length));
     }
 
-    private byte[] ask(String path) throws IOException {
+    private byte[] requestFile(String path) throws IOException {
         try {
             return messaging.request(member, FILE_TOPIC, path.getBytes(StandardCharsets.UTF_8), TIMEOUT);
         } catch (LedgerException.Unavailable e) {
@@ -95,10 +87,5 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
     @Override
     public boolean isMember() {
         return true;
-    }
-
-    @Override
-    public Optional<Witness> local() {
-        return Optional.empty();
     }
 }

@@ -1,7 +1,6 @@
 package org.chancery.ledger.witness;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -17,9 +16,9 @@ import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.attestation.ConformanceNote;
+import org.chancery.ledger.attestation.ConformanceStatementFactory;
 import org.chancery.ledger.log.FileSigningKey;
-import org.chancery.ledger.verify.ConformanceNote;
-import org.chancery.ledger.verify.ConformanceStatementFactory;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 import org.slf4j.Logger;
@@ -104,7 +103,7 @@ public final class ConformanceAttestor implements AutoCloseable {
     }
 
     VerifierKey verifierKey() {
-        return new VerifierKey(key.name(), key.publicKey());
+        return key.verifierKey();
     }
 
     /** Returns the issuer of its case certificates. */
@@ -289,16 +288,13 @@ public final class ConformanceAttestor implements AutoCloseable {
     private LedgerException backoffError() {
         return new LedgerException.Unavailable(
                 resetReason + ". The results were discarded, and the entries will be read again after "
-                        + retryAt.truncatedTo(ChronoUnit.SECONDS),
-                null);
+                        + retryAt.truncatedTo(ChronoUnit.SECONDS));
     }
 
     private ConformanceStatement sign(TreeHead head, List<ConformanceFinding> findings) {
         Instant at = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         String text = ConformanceNote.text(origin, head, at, findings);
-        SignedNote.Signature line = new SignedNote.Signature(
-                key.name(), verifierKey().keyId(), key.sign(text.getBytes(StandardCharsets.UTF_8)));
-        SignedNote note = new SignedNote(text, List.of(line));
+        SignedNote note = key.signNote(text);
         return ConformanceStatementFactory.create(key.name(), verifierKey().text(), head, at, findings, note.render());
     }
 }

@@ -1,16 +1,15 @@
 package org.chancery.ledger.witness;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.ConformanceStatement;
+import org.chancery.ledger.attestation.ConformanceStatementFactory;
+import org.chancery.ledger.attestation.ConformanceStatementVerifier;
+import org.chancery.ledger.attestation.ConformanceStatementVerifier.Outcome;
 import org.chancery.ledger.log.DiskIo;
-import org.chancery.ledger.verify.ConformanceStatementFactory;
-import org.chancery.ledger.verify.ConformanceStatementVerifier;
-import org.chancery.ledger.verify.ConformanceStatementVerifier.Outcome;
 import org.chancery.ledger.verify.VerifierKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,13 +43,7 @@ final class ConformanceStatementStore {
                     .verify(Files.readAllBytes(statementFile), Optional.of(Files.readAllBytes(findingsFile)));
             if (outcome instanceof Outcome.Genuine genuine
                     && genuine.note().origin().equals(origin)) {
-                return Optional.of(ConformanceStatementFactory.create(
-                        key.name(),
-                        key.text(),
-                        genuine.note().head(),
-                        genuine.note().at(),
-                        genuine.findings().orElseThrow(),
-                        genuine.note().note().render()));
+                return Optional.of(ConformanceStatementFactory.create(genuine));
             }
             LOG.warn(
                     "{} is not a valid statement of this witness; ignoring it, a new one will be issued",
@@ -64,7 +57,7 @@ final class ConformanceStatementStore {
     /** Writes the findings first, since a statement is unusable without them. */
     void save(ConformanceStatement latest) throws IOException {
         disk.createDirectories(statementFile.getParent());
-        disk.writeAtomically(findingsFile, List.of(latest.findingsText().getBytes(StandardCharsets.UTF_8)));
-        disk.writeAtomically(statementFile, List.of(latest.note().getBytes(StandardCharsets.UTF_8)));
+        disk.writeText(findingsFile, latest.findingsText());
+        disk.writeText(statementFile, latest.note());
     }
 }

@@ -10,7 +10,7 @@ import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.verify.CaseCertificateNote;
+import org.chancery.ledger.attestation.CaseCertificateNote;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +66,7 @@ final class ConformanceWorker implements AutoCloseable {
         this.attestors = attestors;
         this.retryDelay = retryDelay;
         this.stallThreshold = stallThreshold;
-        this.thread = Thread.ofPlatform().daemon().name("judging").start(this::run);
+        this.thread = Thread.ofPlatform().daemon().name("conformance-worker").start(this::run);
     }
 
     /** Submits a cosigned head without blocking. */

@@ -1,7 +1,6 @@
 package org.chancery.ledger.witness;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.verify.FormatError;
@@ -120,7 +120,7 @@ public final class LocalWitnessSetup {
 
     private static WitnessStatus unavailable(String name, String failure) {
         return new WitnessStatus(
-                name, "", CheckpointValidator.EMPTY_HEAD, Optional.empty(), 0, Optional.of(failure), Optional.empty());
+                name, "", TreeHead.EMPTY, Optional.empty(), 0, Optional.of(failure), Optional.empty());
     }
 
     /** Writes a policy that requires all witnesses, unless the operator already has one. */
@@ -152,8 +152,7 @@ public final class LocalWitnessSetup {
     static void writeAtomically(Path file, String text) {
         try {
             // atomically, because an existing file is treated as the operator's and never rewritten
-            new FileSystemDiskIo(file.getParent())
-                    .writeAtomically(file, List.of(text.getBytes(StandardCharsets.UTF_8)));
+            new FileSystemDiskIo(file.getParent()).writeText(file, text);
         } catch (IOException e) {
             throw new LedgerException.Unavailable("Cannot write " + file, e);
         }

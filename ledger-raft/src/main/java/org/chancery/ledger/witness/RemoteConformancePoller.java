@@ -16,8 +16,8 @@ import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.verify.CaseCertificateNote;
-import org.chancery.ledger.verify.ConformanceKeyParser;
+import org.chancery.ledger.attestation.CaseCertificateNote;
+import org.chancery.ledger.attestation.ConformanceKeyParser;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
 import org.slf4j.Logger;
@@ -81,7 +81,7 @@ final class RemoteConformancePoller implements AutoCloseable {
         this.threads = this.witnesses.stream()
                 .map(one -> Thread.ofPlatform()
                         .daemon()
-                        .name("other-judge " + one.key().name())
+                        .name("conformance-poller-" + one.key().name())
                         .start(() -> run(one)))
                 .toList();
     }

@@ -18,9 +18,8 @@ import org.chancery.engine.CaseService;
 import org.chancery.engine.CityCaseService;
 import org.chancery.engine.CityCaseService.Effect;
 import org.chancery.ledger.ConformanceFinding;
-import org.chancery.perf.BenchArguments;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
-import org.chancery.perf.faults.ChildJvms;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.DeviceCommand;
@@ -53,28 +52,24 @@ public final class CityBench {
         this.directory = directory;
     }
 
-    public static void run(String[] arguments) throws Exception {
-        List<Integer> sizes = BenchArguments.parse("city [SEEDS [FIRST]]", arguments, 5, 1);
+    /** @return the missed targets */
+    public static List<String> run(int seeds, int firstSeed) throws Exception {
         CityBench bench = new CityBench(Files.createTempDirectory("chancery-bench-city"));
         System.out.println(MachineInfo.describe(bench.directory));
         try {
-            for (long seed = sizes.get(1); seed < sizes.get(1) + sizes.get(0); seed++) {
+            for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
                 bench.runCongested(seed);
                 bench.runCalm(seed);
             }
-            bench.runWithFaultyDevices(sizes.get(1));
-            bench.runWithRejectingSignal(sizes.get(1));
+            bench.runWithFaultyDevices(firstSeed);
+            bench.runWithRejectingSignal(firstSeed);
         } finally {
-            ChildJvms.deleteRecursively(bench.directory);
+            DataFiles.deleteRecursively(bench.directory);
         }
         Path chartFile = Files.createDirectories(Path.of("target")).resolve("city.svg");
         System.out.println("The plot is "
                 + Files.writeString(chartFile, bench.chart.toSvg()).toAbsolutePath());
-        System.out.println(
-                bench.missedTargets.isEmpty()
-                        ? "Every aim is met."
-                        : "Missed: " + String.join("; ", bench.missedTargets));
-        System.exit(bench.missedTargets.isEmpty() ? 0 : 1);
+        return bench.missedTargets;
     }
 
     private void runCongested(long seed) throws Exception {
@@ -105,7 +100,7 @@ public final class CityBench {
 
     private List<Trip> runBaseline(SimulationSetup setup) throws IOException {
         SteppedClock clock = new SteppedClock();
-        try (SimulatedCity city = SimulatedCity.standalone(setup, newRunDirectory(), clock)) {
+        try (SimulatedCity city = SimulatedCity.standalone(setup, newRunDirectory(), clock.inOfficeZone())) {
             if (city.source() != TrafficForecastService.Source.SIMULATION) {
                 throw new IllegalStateException("This bench needs SUMO: apt install sumo");
             }
@@ -150,7 +145,7 @@ public final class CityBench {
                         .findFirst();
         List<ConformanceFinding> findings = scenario.conformanceFindings();
         System.out.printf(
-                "  alert after %d s, first order confirmed after %s s; %d of %d orders read back (%s)%n",
+                "  alert after %d s, first command confirmed after %s s; %d of %d commands confirmed (%s)%n",
                 scenario.elapsedAt(jam.raised()).toSeconds(),
                 finalStages.stream()
                         .findFirst()
@@ -160,7 +155,7 @@ public final class CityBench {
                 finalStages.size(),
                 finalStages.stream().map(DeviceCommand::value).distinct().collect(Collectors.joining(", ")));
         System.out.printf(
-                "  %s: %d records; %s; the judge objects to %s%n",
+                "  %s: %d records; %s; conformance findings: %s%n",
                 number,
                 scenario.engine().cases().auditTrail(ClosedLoopRun.AUDITOR, number).stream()
                         .map(CaseService.Step::leaf)
@@ -176,7 +171,7 @@ public final class CityBench {
                                                 published.baseline().orElse(Double.NaN),
                                                 published.leaf()))
                         .orElse("no effect published"),
-                findings.isEmpty() ? "nothing" : findings);
+                findings.isEmpty() ? "none" : findings);
         return confirmed > 0 && confirmed == finalStages.size() && effect.isPresent() && findings.isEmpty();
     }
 
@@ -205,10 +200,10 @@ public final class CityBench {
                             .count()
                     + scenario.jams().count();
             System.out.printf(
-                    "Seed %d, calm, four devices lie: alerts %s; %d about traffic or air%n",
+                    "Seed %d, calm, four faulty devices: alerts %s; %d about traffic or air%n",
                     seed, raisedRules(scenario), actions);
             Set<String> reasons = Set.of("spoofed", "replayed", "clock-shifted", "stuck");
-            checkTarget(actions == 0 && raisedRules(scenario).containsAll(reasons), seed, "lies");
+            checkTarget(actions == 0 && raisedRules(scenario).containsAll(reasons), seed, "faulty devices");
         }
     }
 
@@ -226,17 +221,17 @@ public final class CityBench {
             Optional<DeviceCommand> command = Optional.ofNullable(
                     scenario.readModel().now().desired(signal).get(CityVocabulary.PROGRAMME));
             System.out.printf(
-                    "Seed %d, congested, a signal refuses: %s; the case stands at %s; %d inspection opened%n",
+                    "Seed %d, congested, a signal rejects commands: %s; the case is at %s; %d inspection opened%n",
                     seed,
                     command.map(last -> last.stage() + " (" + last.reason() + ")")
-                            .orElse("no order"),
+                            .orElse("no command"),
                     scenario.openCases("ctt")
                             .flatMap(open -> open.tokens().stream())
                             .toList(),
                     scenario.openCases("iot")
                             .filter(open -> open.subject().equals(signal))
                             .count());
-            checkTarget(handedOver.getAsBoolean(), seed, "refusal");
+            checkTarget(handedOver.getAsBoolean(), seed, "rejected command");
         }
     }
 

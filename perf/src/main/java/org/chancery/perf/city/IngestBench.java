@@ -13,11 +13,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
-import org.chancery.perf.BenchArguments;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.EmbeddedApplication;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.MachineInfo;
-import org.chancery.perf.faults.ChildJvms;
 import org.chancery.twin.CityEntity;
 import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.IngestService;
@@ -62,28 +61,24 @@ public final class IngestBench {
                 .toList();
     }
 
-    public static void run(String[] arguments) throws Exception {
-        List<Integer> sizes = BenchArguments.parse("ingest [RATE [SECONDS]]", arguments, 10_000, 300);
-        int rate = Math.max(sizes.get(0), 40);
+    /** @return the missed targets */
+    public static List<String> run(int requestedRate, Duration duration) throws Exception {
+        int rate = Math.max(requestedRate, 40);
         Path directory = Files.createTempDirectory("chancery-bench-ingest");
         System.out.println(MachineInfo.describe(directory));
-        List<String> missedTargets;
         try (EmbeddedApplication application =
                 EmbeddedApplication.start(directory.resolve("data"), "--chancery.city.enabled=true")) {
             IngestBench bench = new IngestBench(directory, application.bean(TwinNode.class));
             try (IngestLoadGenerator load =
                     new IngestLoadGenerator(bench.twin.ingest(), ADMINISTRATOR, bench.devices)) {
-                bench.measureSteadyLoad(application, load, rate, Duration.ofSeconds(sizes.get(1)));
+                bench.measureSteadyLoad(application, load, rate, duration);
                 bench.findSaturation(load, rate);
                 bench.verifyCounts(load);
             }
-            missedTargets = bench.missedTargets;
+            return bench.missedTargets;
         } finally {
-            ChildJvms.deleteRecursively(directory);
+            DataFiles.deleteRecursively(directory);
         }
-        System.out.println(
-                missedTargets.isEmpty() ? "Every aim is met." : "Missed: " + String.join("; ", missedTargets));
-        System.exit(missedTargets.isEmpty() ? 0 : 1);
     }
 
     private void measureSteadyLoad(
@@ -131,7 +126,7 @@ public final class IngestBench {
         IngestLoadGenerator.Result stage = load.send(rate, duration);
         sent += stage.readings();
         System.out.printf(
-                "%,7d readings/s offered, %,7.0f committed; a publish acknowledged after %.0f ms, 99 %% within %.0f ms%n",
+                "%,7d readings/s offered, %,7.0f committed; a publish acknowledged after %.0f ms, p99 %.0f ms%n",
                 rate,
                 stage.perSecond(),
                 stage.ackLatencies().percentile(0.5),
@@ -141,7 +136,7 @@ public final class IngestBench {
 
     private void reportLatency(String label, LatencyHistogram times, int targetSeconds) {
         System.out.printf(
-                "  breach %-23s %d of %d; median %.0f ms, p99 %.0f ms (the aim is %d s)%n",
+                "  breach %-23s %d of %d; median %.0f ms, p99 %.0f ms (the target is %d s)%n",
                 label + ":", times.count(), BREACHES, times.percentile(0.5), times.percentile(0.99), targetSeconds);
         checkTarget(times.count() == BREACHES && times.percentile(0.99) < targetSeconds * 1_000, "breach " + label);
     }
@@ -164,7 +159,7 @@ public final class IngestBench {
                                 .size())
                 .count();
         System.out.printf(
-                "%,d sent, %,d committed, %d told as faults; the history of %d of 100 devices is whole%n",
+                "%,d sent, %,d committed, %d reported as faults; the history of %d of 100 devices is complete%n",
                 sent, status.readings(), status.faults(), complete);
         checkTarget(sent == status.readings() && complete == 100, "nothing lost");
     }

@@ -6,14 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.chancery.perf.BenchArguments;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.SampleSummary;
-import org.chancery.perf.faults.ChildJvms;
-import org.chancery.testkit.Tool;
 
 /**
  * {@code ./chancery bench cluster [clients [seconds [rounds]]]}: compares three local nodes with standalone Operaton,
@@ -46,32 +42,23 @@ public final class ClusterBench {
         this.out = out;
     }
 
-    /** Runs the benchmark. Exits with status 2 if this machine lacks a prerequisite. */
-    public static void run(String[] arguments) throws Exception {
-        List<Integer> size =
-                BenchArguments.parse("cluster [CLIENTS [SECONDS of a block [ROUNDS]]]", arguments, 8, 15, 5);
-        if (!Tool.POSTGRESQL.isAvailable()) {
-            System.err.println(
-                    "bench cluster compares with PostgreSQL, whose server is not on this machine. Nothing was"
-                            + " started; install your distribution's 'postgresql', version 15 or newer, and call it again.");
-            System.exit(2);
-        }
+    public static void run(int clients, int seconds, int rounds) throws Exception {
         ClusterBench bench = new ClusterBench(
-                size.get(0), size.get(1), size.get(2), JitWarmUp.DEFAULT_MAX_DURATION, List.of(), System.out);
+                clients, seconds, rounds, JitWarmUp.DEFAULT_MAX_DURATION, List.of(), System.out);
         BenchResources.runWith(resources -> bench.compare(resources).print(System.out));
     }
 
     /** Starts all systems, runs the workload against each in turn, and finally replays the cluster's ledger. */
     ClusterBenchResult compare(BenchResources resources) throws Exception {
         Path directory = Files.createTempDirectory("chancery-bench");
-        resources.open(() -> () -> ChildJvms.deleteRecursively(directory));
+        resources.open(() -> () -> DataFiles.deleteRecursively(directory));
         out.println(MachineInfo.describe(directory));
         BenchSystemLauncher launcher = new BenchSystemLauncher(directory, resources, jvmOptions);
         List<BenchTarget> systems = List.of(
                 launcher.startCluster(),
                 launcher.startOperaton("Operaton on PostgreSQL", 0),
                 launcher.startOperaton("Operaton on PostgreSQL with " + REPLICAS + " replicas", REPLICAS));
-        out.printf("%d clients, %d rounds of blocks of %d s in turn%n", clients, rounds, seconds);
+        out.printf("%d clients, %d rounds of alternating %d s blocks%n", clients, rounds, seconds);
         List<ThroughputStats> stats =
                 Stream.generate(ThroughputStats::new).limit(systems.size()).toList();
         ClientWorkload workload = new ClientWorkload(clients);
@@ -87,8 +74,7 @@ public final class ClusterBench {
                 stats.get(index).add(block);
                 executed += index == 0 ? block.total() : 0;
                 out.printf(
-                        Locale.ROOT,
-                        "  round %d %-44s %7.1f transitions/s, %5.1f ms of a processor for each%n",
+                        "  round %d %-44s %7.1f transitions/s, %5.1f ms of CPU time each%n",
                         round,
                         systems.get(index).name(),
                         block.perSecond(),
@@ -116,8 +102,8 @@ public final class ClusterBench {
             if (!response.equals(ReplayTimer.NO_STANDBY)) {
                 return Double.parseDouble(response);
             }
-            TimeUnit.MILLISECONDS.sleep(20);
+            Thread.sleep(20);
         }
-        throw new IOException(cluster.name() + ": no node stands by");
+        throw new IOException(cluster.name() + ": no node is a standby");
     }
 }

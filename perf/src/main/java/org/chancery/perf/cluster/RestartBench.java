@@ -5,24 +5,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.fixtures.PostgresServer;
-import org.chancery.perf.BenchArguments;
 import org.chancery.perf.MachineInfo;
+import org.chancery.perf.ParallelTasks;
 import org.chancery.perf.SampleSummary;
+import org.chancery.perf.Timing;
 import org.chancery.perf.faults.ChildJvms;
 import org.chancery.perf.faults.FailoverBench;
 import org.chancery.perf.faults.FaultTestNode;
@@ -39,10 +32,13 @@ import org.chancery.perf.gate.EngineVariant;
  * stopped and killed in the same way. Submitting cases takes longest, so a run reuses those already in its directory.
  */
 public final class RestartBench {
+    
+    /** The model of the open cases. */
+    public enum Model {
+        REGISTRATION,
+        SMALL
+    }
 
-    private static final String USAGE = "restart [registration|small [CASES [ROUNDS [DIR [postgresql]]]]]";
-    private static final Map<String, Class<?>> PROGRAMS =
-            Map.of("registration", LoadTestNode.class, "small", FaultTestNode.class);
     private static final int CLIENTS = 8;
     private static final int LOAD_SECONDS = 15;
     private static final long SCAN_PERIOD_SECONDS = 30;
@@ -59,18 +55,9 @@ public final class RestartBench {
         this.cases = cases;
     }
 
-    /** Runs the benchmark. Exits with status 2 if the arguments are invalid. */
-    public static void run(String[] arguments) throws Exception {
-        String model = arguments.length > 0 ? arguments[0] : "registration";
-        boolean postgres = arguments.length == 5 && arguments[4].equals("postgresql");
-        if (!PROGRAMS.containsKey(model) || arguments.length > 4 && !postgres) {
-            System.err.println("Nothing was started. Call it so: bench " + USAGE);
-            System.exit(2);
-        }
-        List<Integer> size = BenchArguments.parse(
-                USAGE, Stream.of(arguments).skip(1).limit(2).toArray(String[]::new), 10_000, 3);
-        Path root = arguments.length > 3 ? Path.of(arguments[3]) : Files.createTempDirectory("restart");
-        Path directory = Files.createDirectories(root.toAbsolutePath().resolve(model));
+    public static void run(Model model, int cases, int rounds, Path root, boolean postgres) throws Exception {
+        Class<?> main = model == Model.SMALL ? FaultTestNode.class : LoadTestNode.class;
+        Path directory = Files.createDirectories(root.toAbsolutePath().resolve(model.name().toLowerCase(Locale.ROOT)));
         System.out.println(MachineInfo.describe(directory));
         List<String> jvmOptions = new ArrayList<>(ChildJvms.classArchiveOptions(directory.resolve("nodes.jsa")));
         jvmOptions.addAll(List.of(
@@ -79,20 +66,20 @@ public final class RestartBench {
                 "-D" + EngineVariant.START_TIME_PROPERTY + "=" + firstRunStart(directory)));
         BenchResources.runWith(resources -> {
             MultiProcessCluster.Program onH2 =
-                    nodeArguments -> ChildJvms.command(directory, PROGRAMS.get(model), jvmOptions, nodeArguments);
+                    nodeArguments -> ChildJvms.command(directory, main, jvmOptions, nodeArguments);
             MultiProcessCluster.Program program =
                     postgres ? withPostgres(resources.open(PostgresServer::new), onH2) : onH2;
             MultiProcessCluster cluster = resources.open(() -> MultiProcessCluster.launch(directory, program));
-            RestartBench bench = new RestartBench(cluster, size.get(0));
+            RestartBench bench = new RestartBench(cluster, cases);
             bench.fill();
-            bench.measure(size.get(1));
-            if (model.equals("registration")) {
-                bench.measureTamperDetection(size.get(1));
+            bench.measure(rounds);
+            if (model == Model.REGISTRATION) {
+                bench.measureTamperDetection(rounds);
             }
             Optional<ApplicationNodeLauncher> application =
-                    ApplicationNodeLauncher.of(cluster).filter(any -> !postgres && model.equals("registration"));
+                    ApplicationNodeLauncher.of(cluster).filter(any -> !postgres && model == Model.REGISTRATION);
             if (application.isPresent()) {
-                bench.measure(application.get(), size.get(1));
+                bench.measure(application.get(), rounds);
             }
             for (int node = 0; node < MultiProcessCluster.NODES; node++) {
                 cluster.stop(node); // so that the next run need not rebuild its database
@@ -113,26 +100,21 @@ public final class RestartBench {
 
     /** Returns the start time of the first run in this directory, so that the nodes' clock never goes back. */
     private static String firstRunStart(Path directory) throws IOException {
-        Path file = directory.resolve("begun");
+        Path file = directory.resolve("start-time");
         if (!Files.exists(file)) {
             Files.writeString(file, Instant.now().toString());
         }
         return Files.readString(file);
     }
 
-    private void fill() throws IOException, InterruptedException, ExecutionException {
+    private void fill() throws IOException, InterruptedException {
         long start = System.nanoTime();
-        try (ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {
-            for (int open = openCases(cluster.awaitLeader(ShardRegistry.MAIN)); open < cases; ) {
-                int leader = cluster.awaitLeader(ShardRegistry.MAIN);
-                Callable<String> submission = () -> submit(leader);
-                for (Future<String> submitted :
-                        clients.invokeAll(Collections.nCopies(Math.min(BATCH, cases - open), submission))) {
-                    submitted.get();
-                    open++;
-                }
-                System.out.printf(Locale.ROOT, "%d open cases after %.0f s%n", open, secondsSince(start));
-            }
+        for (int open = openCases(cluster.awaitLeader(ShardRegistry.MAIN)); open < cases; ) {
+            int leader = cluster.awaitLeader(ShardRegistry.MAIN);
+            int batch = Math.min(BATCH, cases - open);
+            ParallelTasks.run(CLIENTS, batch, any -> submit(leader));
+            open += batch;
+            System.out.printf("%d open cases after %.0f s%n", open, Timing.secondsSince(start));
         }
     }
 
@@ -151,7 +133,6 @@ public final class RestartBench {
                     FailoverBench.measureFailover(cluster, leader, nextNode(leader), serial.incrementAndGet());
             killed[round] = timeStart(leader);
             System.out.printf(
-                    Locale.ROOT,
                     "round %d: start after a stop %.1f s, promotion %.1f s, start after a kill %.1f s%n",
                     round + 1,
                     stopped[round],
@@ -160,9 +141,9 @@ public final class RestartBench {
         }
         awaitAgreement();
         System.out.printf(
-                "%d open cases, nodes without console; seconds, medians with their range%n"
-                        + "from a process's start to serving, after a stop: %s, after kill -9: %s; the aim is 30%n"
-                        + "from a leader's kill to the next acknowledged completion: %s; the aims are 2, and 5 at worst%n",
+                "%d open cases, nodes without console; seconds, medians and ranges%n"
+                        + "from a process's start to serving, after a stop: %s, after kill -9: %s; the target is 30%n"
+                        + "from a leader's kill to the next acknowledged completion: %s; the targets are 2, and 5 at worst%n",
                 openCases(0), SampleSummary.of(stopped), SampleSummary.of(killed), SampleSummary.of(promoted));
     }
 
@@ -175,19 +156,16 @@ public final class RestartBench {
             detected[round] = timeUntilDetected(node, 1, "1");
             timeUntilDetected(node, -1, "0");
         }
-        System.out.printf("from changing a row by hand to the alarm: %s; the aim is 60%n", SampleSummary.of(detected));
+        System.out.printf("from editing a row directly to its detection: %s; the target is 60%n", SampleSummary.of(detected));
     }
 
     private double timeUntilDetected(int node, int change, String rows) throws IOException, InterruptedException {
         cluster.sendWithRetry(node, "tamper " + change);
         long start = System.nanoTime();
-        while (!cluster.sendWithRetry(node, "differing").equals(rows)) {
-            if (System.nanoTime() - start > BenchTarget.TIMEOUT.toNanos()) {
-                throw new IOException(MultiProcessCluster.name(node) + " does not say that " + rows + " rows differ");
-            }
-            TimeUnit.MILLISECONDS.sleep(250);
-        }
-        return secondsSince(start);
+        Timing.Condition reported =
+                () -> cluster.sendWithRetry(node, "differing").equals(rows);
+        Timing.await("a report of " + rows + " differing rows", BenchTarget.TIMEOUT, 250, reported);
+        return Timing.secondsSince(start);
     }
 
     private void measure(ApplicationNodeLauncher application, int rounds) throws IOException, InterruptedException {
@@ -196,8 +174,7 @@ public final class RestartBench {
         double[] killed = new double[rounds];
         cluster.stop(node);
         System.out.printf(
-                Locale.ROOT,
-                "the whole application, with classes that the JVM has not kept yet: %.1f s%n",
+                "the whole application, without a class data archive: %.1f s%n",
                 application.coldStart(node));
         for (int round = 0; round < rounds; round++) {
             cluster.stop(node);
@@ -206,13 +183,13 @@ public final class RestartBench {
             killed[round] = application.start(node);
         }
         System.out.printf(
-                "the whole application from its start to being ready, after a stop: %s, after kill -9: %s; the aim is 30%n",
+                "the whole application from its start to being ready, after a stop: %s, after kill -9: %s; the target is 30%n",
                 SampleSummary.of(stopped), SampleSummary.of(killed));
     }
 
     /** Generates load, because a node killed under load has more to recover than an idle one. */
     private void submitMore(int leader) throws IOException, InterruptedException {
-        for (long start = System.nanoTime(); secondsSince(start) < LOAD_SECONDS; ) {
+        for (long start = System.nanoTime(); Timing.secondsSince(start) < LOAD_SECONDS; ) {
             submit(leader);
         }
     }
@@ -228,7 +205,7 @@ public final class RestartBench {
             throw new IOException(
                     MultiProcessCluster.name(node) + " shows " + openCases(node) + " open cases of " + cases);
         }
-        return secondsSince(start);
+        return Timing.secondsSince(start);
     }
 
     private void awaitAgreement() throws IOException, InterruptedException {
@@ -248,9 +225,5 @@ public final class RestartBench {
 
     private static int nextNode(int node) {
         return (node + 1) % MultiProcessCluster.NODES;
-    }
-
-    private static double secondsSince(long nanos) {
-        return (System.nanoTime() - nanos) / 1e9;
     }
 }

@@ -5,9 +5,9 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
+import org.chancery.perf.Timing;
 import org.chancery.perf.faults.MultiProcessCluster;
 
 /** Adds shards under load, and reports a node's idle memory use at each shard count. */
@@ -22,7 +22,6 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
     void run(List<Integer> counts) throws Exception {
         Memory first = measureMemory();
         out.printf(
-                Locale.ROOT,
                 "1 shard: a node has %.0f MB of heap in use, %.0f MB resident%n",
                 first.heap(),
                 first.resident());
@@ -30,7 +29,6 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
             grow(count);
             Memory now = measureMemory();
             out.printf(
-                    Locale.ROOT,
                     "%d shards: a node has %.0f MB of heap in use, %.0f MB resident; for each further shard %.0f and %.0f MB%n",
                     count,
                     now.heap(),
@@ -49,8 +47,7 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
             done += new ClientWorkload(CLIENTS).run(system, 2, stats).total();
         } while (!adding.isDone());
         out.printf(
-                Locale.ROOT,
-                "grown to %d shards in %.1f s, while people made %d transitions%n",
+                "grown to %d shards in %.1f s, while clients made %d transitions%n",
                 count,
                 adding.get(),
                 done);
@@ -66,12 +63,12 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
         for (int shard = cluster.shards().size(); shard < count; shard++) {
             cluster.addShard("s" + shard, SyntheticDivisions.forShard(shard));
             String number =
-                    system.send(0, "file 0 " + ClientWorkload.nextSerial() + " " + SyntheticDivisions.forShard(shard));
+                    system.send(0, "submit 0 " + ClientWorkload.nextSerial() + " " + SyntheticDivisions.forShard(shard));
             if (!number.endsWith("-S" + shard)) {
-                throw new IOException(number + " was not filed in the shard s" + shard + "; nothing would be measured");
+                throw new IOException(number + " was not started in shard s" + shard + "; nothing would be measured");
             }
         }
-        return (System.nanoTime() - start) / 1e9;
+        return Timing.secondsSince(start);
     }
 
     private Memory measureMemory() throws IOException {

@@ -6,10 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.chancery.perf.BenchArguments;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.faults.MultiProcessCluster;
-import org.chancery.perf.hosts.VirtualHosts;
 import org.chancery.perf.hosts.VirtualNetwork;
 
 /**
@@ -24,24 +22,11 @@ public final class ShardsBench {
 
     private ShardsBench() {}
 
-    /** Runs the benchmark. Exits with status 2 if this machine lacks a prerequisite. */
-    public static void run(String[] arguments) throws Exception {
-        List<Integer> size = BenchArguments.parse(
-                "shards [SHARDS [SECONDS of a block [ROUNDS [DELAY in ms [CLIENTS of a shard]]]]]",
-                arguments,
-                8,
-                15,
-                4,
-                25,
-                1);
-        VirtualHosts.findMissingPrerequisite().ifPresent(missing -> {
-            System.err.println("bench shards needs a network that it can delay: " + missing + ". Nothing was started.");
-            System.exit(2);
-        });
-        List<Integer> counts = Stream.iterate(1, count -> count <= size.get(0), count -> 2 * count)
+    public static void run(int shards, int seconds, int rounds, int delay, int clients) throws Exception {
+        List<Integer> counts = Stream.iterate(1, count -> count <= shards, count -> 2 * count)
                 .toList();
         BenchResources.runWith(
-                resources -> measure(resources, counts, size.get(1), size.get(2), size.get(3), size.get(4)));
+                resources -> measure(resources, counts, seconds, rounds, delay, clients));
     }
 
     private static void measure(
@@ -61,7 +46,7 @@ public final class ShardsBench {
         new ShardGrowthProbe(cluster, system, out).run(counts);
 
         ShardScalingRunner runner = new ShardScalingRunner(cluster, system, seconds, rounds, out);
-        out.printf("%nwithout delay, %d clients in all, blocks of %d s%n", totalClients, seconds);
+        out.printf("%nwithout delay, %d clients in total, blocks of %d s%n", totalClients, seconds);
         runner.compare(counts, count -> totalClients);
 
         for (int node = 0; node < MultiProcessCluster.NODES; node++) {
@@ -69,7 +54,7 @@ public final class ShardsBench {
         }
         out.printf("%n%d ms from node to node each way, clients for each shard: %d%n", delay, clients);
         runner.compare(counts, count -> count * clients);
-        out.println("medians with their range over the rounds. The aims with delay: 4 shards do 3 times what one does"
-                + " while processors are free, at no more than 1.1 times its processor time for a transition");
+        out.println("medians and ranges over the rounds. Targets with delay: 4 shards have 3 times the throughput of one"
+                + " while CPUs are free, at no more than 1.1 times its CPU time per transition");
     }
 }

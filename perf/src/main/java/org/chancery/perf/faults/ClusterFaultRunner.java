@@ -7,13 +7,12 @@ import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.perf.Timing;
 import org.chancery.perf.hosts.VirtualHosts;
 import org.chancery.testkit.Tool;
 
@@ -49,13 +48,13 @@ public final class ClusterFaultRunner {
         this.seed = seed;
         this.random = new Random(seed);
         this.out = out;
-        log("survival of a cluster, seed %d", seed);
+        log("cluster fault injection, seed %d", seed);
     }
 
     /** Logs with a timestamp, for correlation with the nodes' output. */
     private void log(String message, Object... details) {
-        out.printf(Locale.ROOT, "%tT ", ZonedDateTime.now());
-        out.printf(Locale.ROOT, message + "%n", details);
+        out.printf("%tT ", ZonedDateTime.now());
+        out.printf(message + "%n", details);
     }
 
     /**
@@ -68,11 +67,11 @@ public final class ClusterFaultRunner {
         List<NodeFault> unsupported = NodeFault.unsupported(missing.isEmpty());
         if (!unsupported.isEmpty()) {
             log(
-                    "left out: %s, since %s",
+                    "skipped: %s, since %s",
                     unsupported, missing.orElse("this machine has no blkio controller of control groups, version 1"));
         }
         if (missing.isPresent()) {
-            log("left out: a node on PostgreSQL, for the same reason");
+            log("skipped: a node on PostgreSQL, for the same reason");
             return run(minDuration, Optional.empty(), MultiProcessCluster.faultTestNodes(directory));
         }
         try (VirtualHosts hosts = new VirtualHosts(MultiProcessCluster.NODES, directory)) {
@@ -84,11 +83,11 @@ public final class ClusterFaultRunner {
     private List<String> runOn(VirtualHosts hosts, Duration minDuration) throws IOException, InterruptedException {
         MultiProcessCluster.Program nodeProgram = MultiProcessCluster.faultTestNodes(directory);
         if (!Tool.POSTGRESQL.isAvailable()) {
-            log("left out: a node on PostgreSQL, since its server is not installed");
+            log("skipped: a node on PostgreSQL, since its server is not installed");
             return run(minDuration, Optional.of(hosts), nodeProgram);
         }
         try (PostgresServer server = PostgresServer.inNamespace(hosts.network().commandPrefix(POSTGRES_NODE))) {
-            log("%s keeps its rows in PostgreSQL", MultiProcessCluster.name(POSTGRES_NODE));
+            log("%s uses PostgreSQL", MultiProcessCluster.name(POSTGRES_NODE));
             return run(
                     minDuration, Optional.of(hosts), nodeProgram.withPostgres(POSTGRES_NODE, server.url("postgres")));
         }
@@ -132,7 +131,7 @@ public final class ClusterFaultRunner {
                     clients.close();
                     log("%s", requests);
                     if (requests.failed() > 0) {
-                        violations.add(requests.failed() + " requests failed although they were repeated");
+                        violations.add(requests.failed() + " requests failed despite a retry");
                     }
                 });
     }
@@ -147,7 +146,7 @@ public final class ClusterFaultRunner {
         cluster.awaitReady(node);
         log(
                 "%s stopped in %.1f s, back after %.1f s",
-                message, (stopped - start) / 1e9, (System.nanoTime() - stopped) / 1e9);
+                message, (stopped - start) / 1e9, Timing.secondsSince(stopped));
         awaitProgressInEachShard(cluster, clients, clients.completionsByShard(), "after " + message + " was restarted");
     }
 
@@ -163,20 +162,20 @@ public final class ClusterFaultRunner {
             RequestTracker requests,
             FaultScript script)
             throws IOException, InterruptedException {
-        ClientCallLog callLog = new ClientCallLog(directory.resolve("notebook"));
+        ClientCallLog callLog = new ClientCallLog(directory.resolve("call-log"));
         try (MultiProcessCluster cluster = MultiProcessCluster.launch(directory, hosts, program);
                 FaultTestWorkload clients =
                         new FaultTestWorkload(cluster, CLIENTS, THINK_MILLIS, seed, requests, callLog)) {
-            log("people work");
+            log("clients started");
             cluster.addShard(ConsistencyChecker.EAST, ConsistencyChecker.EAST);
-            awaitProgressInEachShard(cluster, clients, Map.of(), "the beginning");
-            log("a second shard was added, and they work in both");
+            awaitProgressInEachShard(cluster, clients, Map.of(), "at the start");
+            log("second shard added; clients use both");
             script.run(cluster, clients);
             clients.close();
-            log("nobody works any more; the nodes are asked what they hold");
-            violations.addAll(new PostRunVerifier(cluster, clients, directory.resolve("notebook")).verify());
+            log("clients stopped; verifying the nodes");
+            violations.addAll(new PostRunVerifier(cluster, clients, directory.resolve("call-log")).verify());
             log(
-                    "%d cases, completions acknowledged: %s, not answered: %s; %d faults",
+                    "%d cases, completions acknowledged: %s, failed attempts: %s; %d violations",
                     clients.cases().size(), clients.completionsByShard(), clients.errorCounts(), violations.size());
         }
         violations.forEach(out::println);
@@ -199,7 +198,7 @@ public final class ClusterFaultRunner {
         Map<String, Integer> beforeByShard = clients.completionsByShard();
         long injectedAt = System.nanoTime();
         fault.inject(cluster, node, severity);
-        TimeUnit.MILLISECONDS.sleep(millis);
+        Thread.sleep(millis);
         awaitProgressInEachShard(cluster, clients, beforeByShard, message);
         fault.heal(cluster, node);
         long healedAt = System.nanoTime();
@@ -210,14 +209,14 @@ public final class ClusterFaultRunner {
                 "%s for %.1f s, back after %.1f s, %d completions",
                 message,
                 (healedAt - injectedAt) / 1e9,
-                (System.nanoTime() - healedAt) / 1e9,
+                Timing.secondsSince(healedAt),
                 clients.completions() - before);
     }
 
     /** Waits for a completion in every shard, which must happen however long one of the three nodes is down. */
     private void awaitProgressInEachShard(
             MultiProcessCluster cluster, FaultTestWorkload clients, Map<String, Integer> before, String meanwhile)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         for (String shard : cluster.shards()) {
             await(
                     clients,
@@ -226,14 +225,10 @@ public final class ClusterFaultRunner {
         }
     }
 
-    private void await(FaultTestWorkload clients, BooleanSupplier done, String meanwhile) throws InterruptedException {
-        long deadline = System.nanoTime() + STALL_TIMEOUT.toNanos();
-        while (!done.getAsBoolean() && clients.failure().isEmpty()) {
-            if (System.nanoTime() > deadline) {
-                violations.add("nobody could complete anything for " + STALL_TIMEOUT.toSeconds() + " s, " + meanwhile);
-                return;
-            }
-            TimeUnit.MILLISECONDS.sleep(10);
+    private void await(FaultTestWorkload clients, BooleanSupplier done, String meanwhile) throws IOException, InterruptedException {
+        Timing.Condition over = () -> done.getAsBoolean() || !clients.failure().isEmpty();
+        if (!Timing.poll(STALL_TIMEOUT, 10, over)) {
+            violations.add("no task was completed for " + STALL_TIMEOUT.toSeconds() + " s, " + meanwhile);
         }
     }
 }

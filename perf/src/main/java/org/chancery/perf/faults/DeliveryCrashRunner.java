@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.chancery.engine.gate.CommitFailpoints.Step;
 
@@ -15,7 +14,7 @@ import org.chancery.engine.gate.CommitFailpoints.Step;
  * Sends a cross-shard message for each crash point, on three processes with two shards. The two surviving nodes must
  * finish the delivery before the third is restarted.
  */
-final class DeliveryCrashRunner {
+public final class DeliveryCrashRunner {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final List<Integer> ALL_NODES =
@@ -47,7 +46,7 @@ final class DeliveryCrashRunner {
      *
      * @throws IOException if a message never arrives, or the number of crashed nodes is not exactly one
      */
-    static List<String> run(Path directory, List<DeliveryCrashPoint> crashPoints, PrintStream out)
+    public static List<String> run(Path directory, List<DeliveryCrashPoint> crashPoints, PrintStream out)
             throws IOException, InterruptedException {
         try (MultiProcessCluster cluster = MultiProcessCluster.launch(
                 directory, arguments -> ChildJvms.command(directory, DeliveryTestNode.class, arguments))) {
@@ -67,14 +66,14 @@ final class DeliveryCrashRunner {
         }
         List<Integer> dead = deadNodes();
         if (dead.size() != 1 || cluster.exitStatus(dead.getFirst()).orElseThrow() != CrashTestNode.EXIT_KILLED) {
-            throw new IOException("one node was to halt at " + crashPoint + ", but they ended with "
+            throw new IOException("expected one node to halt at " + crashPoint + ", but they ended with "
                     + ALL_NODES.stream().map(cluster::exitStatus).toList() + "; see their output in " + directory);
         }
         int crashed = dead.getFirst();
         verifyCrashPoint(crashPoint, crashed);
         cluster.start(crashed);
         cluster.awaitReady(crashed);
-        query(List.of(crashed), "over " + deliveries.getLast());
+        query(List.of(crashed), "is-complete " + deliveries.getLast());
     }
 
     /**
@@ -82,11 +81,11 @@ final class DeliveryCrashRunner {
      */
     private void deliver() throws IOException, InterruptedException {
         String recipient = query(ALL_NODES, "apply listen message-" + deliveries.size());
-        String sender = query(ALL_NODES, "apply tell " + recipient);
+        String sender = query(ALL_NODES, "apply send " + recipient);
         deliveries.add(sender + " " + recipient);
         query(ALL_NODES, "complete " + query(ALL_NODES, "task " + sender));
         for (int node : ALL_NODES) {
-            queryLiveNodes(List.of(node), "over " + deliveries.getLast());
+            queryLiveNodes(List.of(node), "is-complete " + deliveries.getLast());
         }
     }
 
@@ -95,7 +94,7 @@ final class DeliveryCrashRunner {
         String recorded = query(ALL_NODES, "record " + deliveries.getLast() + " " + crashPoint.transition());
         boolean committed = recorded.equals(crashPoint.lastRecord(directory));
         String finding = crashPoint + ": " + MultiProcessCluster.name(crashed) + " died; the ledger has "
-                + (committed ? "the record that it held" : "another record in place of the one that it held");
+                + (committed ? "the record it was committing" : "a different record");
         out.println(finding);
         if (committed != (crashPoint.step() == Step.AFTER_QUORUM)) {
             violations.add(finding);
@@ -107,7 +106,7 @@ final class DeliveryCrashRunner {
         for (int node : ALL_NODES) {
             expectOk(node, "audit");
             for (String delivery : deliveries) {
-                expectOk(node, "reckon " + delivery);
+                expectOk(node, "verify " + delivery);
             }
         }
         cluster.findDivergence().ifPresent(violations::add);
@@ -134,7 +133,7 @@ final class DeliveryCrashRunner {
 
     private String query(List<Integer> nodes, String request) throws IOException, InterruptedException {
         return queryLiveNodes(nodes, request)
-                .orElseThrow(() -> new IOException("nobody lives to answer " + request + "; see " + directory));
+                .orElseThrow(() -> new IOException("no node is alive to answer " + request + "; see " + directory));
     }
 
     /** Queries the nodes in turn until one returns a result; empty if all are dead. */
@@ -143,13 +142,13 @@ final class DeliveryCrashRunner {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         for (int attempt = 0; !deadNodes().containsAll(nodes); attempt++) {
             NodeResponse response = send(nodes.get(attempt % nodes.size()), request);
-            if (response.kind() == NodeResponse.Kind.TOLD && !response.text().isEmpty()) {
+            if (response.isSuccess() && !response.text().isEmpty()) {
                 return Optional.of(response.text());
             }
             if (System.nanoTime() > deadline) {
-                throw new IOException(request + " is still answered with '" + response + "'; see " + directory);
+                throw new IOException(request + " still returns '" + response + "'; see " + directory);
             }
-            TimeUnit.MILLISECONDS.sleep(100);
+            Thread.sleep(100);
         }
         return Optional.empty();
     }

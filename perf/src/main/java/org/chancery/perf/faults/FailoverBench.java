@@ -1,56 +1,47 @@
 package org.chancery.perf.faults;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.perf.SampleSummary;
+import org.chancery.perf.Timing;
 
 /**
  * {@code ./chancery bench failover [kills]}: repeatedly kills the leader of three processes under load, and measures
  * how long a task completion on another node takes right afterwards.
  */
 public final class FailoverBench {
-
-    private static final String DEFAULT_KILLS = "20";
     private static final int CLIENTS = 3;
     private static final int THINK_MILLIS = 400;
     private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
 
     private FailoverBench() {}
 
-    /** Runs the benchmark. Exits with status 1 on any lost or duplicated change, or incorrect response. */
-    public static void run(String[] arguments) throws Exception {
-        int kills = Integer.parseInt(arguments.length > 0 ? arguments[0] : DEFAULT_KILLS);
-        Path directory = Files.createTempDirectory("failover");
-        System.out.println("data and output in " + directory);
+    /** @return the violations; empty if there are none */
+    public static List<String> run(Path directory, int kills) throws Exception {
         List<Double> seconds;
         List<String> violations;
-        ClientCallLog callLog = new ClientCallLog(directory.resolve("notebook"));
+        ClientCallLog callLog = new ClientCallLog(directory.resolve("call-log"));
         try (MultiProcessCluster cluster =
                         MultiProcessCluster.launch(directory, MultiProcessCluster.faultTestNodes(directory));
                 FaultTestWorkload clients =
                         new FaultTestWorkload(cluster, CLIENTS, THINK_MILLIS, 1, new RequestTracker(1), callLog)) {
             seconds = runKills(cluster, kills, callLog);
             clients.close();
-            violations = new PostRunVerifier(cluster, clients, directory.resolve("notebook")).verify();
+            violations = new PostRunVerifier(cluster, clients, directory.resolve("call-log")).verify();
         }
-        SampleSummary summary = SampleSummary.of(
-                seconds.stream().mapToDouble(Double::doubleValue).toArray());
+        SampleSummary summary = SampleSummary.of(seconds);
         System.out.printf(
-                Locale.ROOT,
                 "from a leader's kill to the next acknowledged completion: median %.1f s, worst %.1f s of %d%n",
                 summary.median(),
                 summary.max(),
                 seconds.size());
-        System.out.println(violations.size() + " faults");
+        System.out.println(violations.size() + " violations");
         violations.forEach(System.out::println);
-        System.exit(violations.isEmpty() ? 0 : 1);
+        return violations;
     }
 
     private static List<Double> runKills(MultiProcessCluster cluster, int kills, ClientCallLog callLog)
@@ -58,12 +49,12 @@ public final class FailoverBench {
         List<Double> seconds = new ArrayList<>();
         for (int kill = 0; kill < kills; kill++) {
             cluster.awaitAllReady();
-            TimeUnit.MILLISECONDS.sleep(SETTLE_TIME.toMillis());
+            Thread.sleep(SETTLE_TIME.toMillis());
             int leader = cluster.awaitLeader(ShardRegistry.MAIN);
             int node = (leader + 1 + kill % (MultiProcessCluster.NODES - 1)) % MultiProcessCluster.NODES;
             callLog.recordRequested(String.valueOf(kill));
             seconds.add(measureFailover(cluster, leader, node, kill));
-            System.out.printf(Locale.ROOT, "kill %d: %.2f s%n", kill + 1, seconds.getLast());
+            System.out.printf("kill %d: %.2f s%n", kill + 1, seconds.getLast());
             cluster.start(leader);
         }
         return seconds;
@@ -80,6 +71,6 @@ public final class FailoverBench {
         long killedAt = System.nanoTime();
         cluster.kill(leader);
         cluster.execute(node, "finish " + task);
-        return (System.nanoTime() - killedAt) / 1e9;
+        return Timing.secondsSince(killedAt);
     }
 }

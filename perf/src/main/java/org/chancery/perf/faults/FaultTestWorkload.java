@@ -40,9 +40,9 @@ final class FaultTestWorkload implements AutoCloseable {
             Action.RELEASE,
             Action.COMPLETE,
             Action.COMPLETE,
-            Action.LOOK,
-            Action.LOOK,
-            Action.LOOK);
+            Action.READ,
+            Action.READ,
+            Action.READ);
 
     private final MultiProcessCluster cluster;
     private final RequestTracker requests;
@@ -70,7 +70,7 @@ final class FaultTestWorkload implements AutoCloseable {
         this.maxThinkMillis = maxThinkMillis;
         for (int i = 0; i < count; i++) {
             Client client = new Client(i, new Random(seed + i));
-            threads.add(Thread.ofPlatform().name("person-" + i).start(client::run));
+            threads.add(Thread.ofPlatform().name("client-" + i).start(client::run));
         }
     }
 
@@ -97,7 +97,7 @@ final class FaultTestWorkload implements AutoCloseable {
                     } else {
                         performRandomAction(candidates[random.nextInt(candidates.length)]);
                     }
-                    TimeUnit.MILLISECONDS.sleep(random.nextInt(maxThinkMillis));
+                    Thread.sleep(random.nextInt(maxThinkMillis));
                 }
             } catch (IOException | InterruptedException | RuntimeException e) {
                 failure = name + " gave up: " + e;
@@ -144,11 +144,11 @@ final class FaultTestWorkload implements AutoCloseable {
         private NodeResponse sendAndRecord(ContendedCase sharedCase, Call call, String request) {
             long called = System.nanoTime();
             NodeResponse response = send(request);
-            if (response.kind() == NodeResponse.Kind.TOLD) {
+            if (response.isSuccess()) {
                 sharedCase.add(
                         new HistoryOperation<>(name, call, Optional.of(response.text()), called, System.nanoTime()));
             }
-            if (response.kind() == NodeResponse.Kind.UNKNOWN && call.action() != Action.LOOK) {
+            if (response.kind() == NodeResponse.Kind.UNKNOWN && call.action() != Action.READ) {
                 sharedCase.add(HistoryOperation.unknown(name, call, called));
             }
             return response;
@@ -160,11 +160,11 @@ final class FaultTestWorkload implements AutoCloseable {
             try {
                 response = cluster.send(node, request, RESPONSE_TIMEOUT);
             } catch (ConnectException dead) {
-                response = new NodeResponse(NodeResponse.Kind.REFUSED, "dead");
+                response = new NodeResponse(NodeResponse.Kind.REJECTED, "connection refused");
             } catch (IOException e) {
-                response = new NodeResponse(NodeResponse.Kind.UNKNOWN, "silent");
+                response = new NodeResponse(NodeResponse.Kind.UNKNOWN, "no response");
             }
-            if (response.kind() != NodeResponse.Kind.TOLD) {
+            if (!response.isSuccess()) {
                 node = (node + 1) % MultiProcessCluster.NODES;
                 errorCounts.merge(response.text().replaceAll(".*\\$|:.*", ""), 1, Integer::sum);
             }
@@ -179,9 +179,9 @@ final class FaultTestWorkload implements AutoCloseable {
             if (response.isPresent()) {
                 return response.get();
             }
-            TimeUnit.MILLISECONDS.sleep(20);
+            Thread.sleep(20);
         }
-        throw new IOException("nothing could be filed for " + RETRY_TIMEOUT_SECONDS + " s");
+        throw new IOException("no case could be submitted for " + RETRY_TIMEOUT_SECONDS + " s");
     }
 
     /** Returns the number of failed attempts, by error type. */

@@ -25,7 +25,7 @@ final class RequestTracker {
         Optional<String> result;
         do {
             result = Optional.of(attempt.get())
-                    .filter(response -> response.kind() == NodeResponse.Kind.TOLD)
+                    .filter(NodeResponse::isSuccess)
                     .map(NodeResponse::text);
             attemptCount++;
         } while (result.isEmpty() && attemptCount < maxAttempts);
@@ -52,7 +52,7 @@ final class RequestTracker {
     public synchronized String toString() {
         return String.format(
                 Locale.ROOT,
-                "%d requests: %d answered at once, %d when repeated, %d failed; the longest took %.1f s",
+                "%d requests: %d succeeded at once, %d after a retry, %d failed; the longest took %.1f s",
                 firstTry + retried + failed,
                 firstTry,
                 retried,

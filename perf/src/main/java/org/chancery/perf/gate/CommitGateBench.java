@@ -1,20 +1,16 @@
 package org.chancery.perf.gate;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.SampleSummary;
 
 /**
@@ -29,23 +25,15 @@ public final class CommitGateBench {
     private final int rounds;
     private final LoadBlockRunner blocks;
 
-    private CommitGateBench(int clients, int seconds, int rounds) {
+    /** @param seconds the length of a block */
+    public CommitGateBench(int clients, int seconds, int rounds) {
         this.clients = clients;
         this.seconds = seconds;
         this.rounds = rounds;
         this.blocks = new LoadBlockRunner(clients, seconds);
     }
 
-    /** Arguments: clients (8), seconds per block (10), rounds (5). */
-    public static void run(String[] arguments) throws Exception {
-        new CommitGateBench(argument(arguments, 0, 8), argument(arguments, 1, 10), argument(arguments, 2, 5)).run();
-    }
-
-    private static int argument(String[] arguments, int index, int fallback) {
-        return arguments.length > index ? Integer.parseInt(arguments[index]) : fallback;
-    }
-
-    private void run() throws Exception {
+    public void run() throws Exception {
         Path directory = Files.createTempDirectory("chancery-bench-gate");
         CommitStepTimer times = new CommitStepTimer();
         try (PostgresServer postgres = new PostgresServer();
@@ -54,12 +42,12 @@ public final class CommitGateBench {
                 EngineVariant gated = EngineVariant.gated(
                         directory.resolve("gated"), ledgerNode.ledger(), ledgerNode.subjectKeys(), times);
                 EngineVariant h2 = EngineVariant.ungated(
-                        "bare, H2",
-                        new EngineConfig.Database.H2(directory.resolve("bare")),
+                        "ungated, H2",
+                        new EngineConfig.Database.H2(directory.resolve("ungated")),
                         ledgerNode.ledger(),
                         ledgerNode.subjectKeys());
                 EngineVariant pg = EngineVariant.ungated(
-                        "bare, PostgreSQL with fsync",
+                        "ungated, PostgreSQL with fsync",
                         new EngineConfig.Database.Postgres(postgres.url("postgres"), PostgresServer.USER, ""),
                         ledgerNode.ledger(),
                         ledgerNode.subjectKeys())) {
@@ -69,14 +57,14 @@ public final class CommitGateBench {
                             Math.max(0, ledgerNode.ledger().head().size() - 5_000))
                     .print();
         } finally {
-            delete(directory);
+            DataFiles.deleteRecursively(directory);
         }
     }
 
     private void measure(List<EngineVariant> variants, CommitStepTimer times)
-            throws InterruptedException, ExecutionException {
+            throws InterruptedException {
         System.out.printf(
-                "%d clients, blocks of %d s, %d rounds after one for warming up; a case is %d transactions%n",
+                "%d clients, blocks of %d s, %d rounds after a warm-up round; a case is %d transactions%n",
                 clients, seconds, rounds, RegistrationWorkload.TRANSACTIONS);
         Map<EngineVariant, List<Double>> rates = new HashMap<>();
         for (int round = 0; round <= rounds; round++) {
@@ -89,7 +77,6 @@ public final class CommitGateBench {
                     rates.computeIfAbsent(variant, v -> new ArrayList<>()).add(rate);
                 }
                 System.out.printf(
-                        Locale.ROOT,
                         "  %s %-28s %7.1f transactions/s%n",
                         round == 0 ? "warm-up" : "round " + round,
                         variant.name(),
@@ -98,27 +85,14 @@ public final class CommitGateBench {
         }
         List<Double> gated = rates.get(variants.get(0));
         for (EngineVariant other : variants.subList(1, variants.size())) {
-            List<Double> others = rates.get(other);
-            double[] ratios = new double[rounds];
-            for (int i = 0; i < rounds; i++) {
-                ratios[i] = gated.get(i) / others.get(i);
-            }
-            System.out.printf("gated ÷ %s: median ratio %s%n", other.name(), SampleSummary.of(ratios));
+            SampleSummary ratios = SampleSummary.ofRatios(gated, rates.get(other));
+            System.out.printf("gated ÷ %s: median ratio %s%n", other.name(), ratios);
         }
         double meanRate =
                 gated.stream().mapToDouble(Double::doubleValue).average().orElse(0);
         System.out.printf(
-                Locale.ROOT,
                 "a gated transaction takes %.2f ms for its client; of these %s%n",
                 1000.0 * clients / meanRate,
                 times.report());
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

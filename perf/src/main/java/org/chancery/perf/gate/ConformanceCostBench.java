@@ -10,8 +10,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.ExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,6 +24,7 @@ import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.witness.ConformanceAttestor;
 import org.chancery.ledger.witness.Witness;
+import org.chancery.perf.Timing;
 
 /**
  * Measures the cost of checking a long conformant log from the start, the checker's memory use, and the cost of a
@@ -34,7 +33,7 @@ import org.chancery.ledger.witness.Witness;
  */
 public final class ConformanceCostBench {
 
-    private static final String ORIGIN = "bench.chancery/judges";
+    private static final String ORIGIN = "bench.chancery/conformance";
     private static final Duration APPEND_TIMEOUT = Duration.ofSeconds(30);
     private static final Pattern CASE = Pattern.compile("\"case\":\"([^\"]{20,})\"");
     private static final int WARM_UP = 20_000;
@@ -59,7 +58,7 @@ public final class ConformanceCostBench {
      * @param directory a directory for temporary data, which the caller deletes
      * @param entries the approximate number of entries to check
      */
-    public static void run(Path directory, long entries) throws IOException, InterruptedException, ExecutionException {
+    public static void run(Path directory, long entries) throws IOException, InterruptedException {
         try (LedgerNode ledgerNode = LedgerNode.start(
                         new LedgerNodeConfig(ORIGIN, directory.resolve("log"), List.of(0, 0, 0), APPEND_TIMEOUT, 0));
                 Engine engine = EngineVariant.startEngine(
@@ -69,7 +68,7 @@ public final class ConformanceCostBench {
             SyntheticCaseLog log = createLog(ledgerNode.ledger(), before, CONCURRENT_CASES);
             long size = log.roundToWholeCases(entries);
             System.out.printf(
-                    "JUDGES: %d entries, registration cases of %d entries each, %d at a time%n",
+                    "CONFORMANCE: %d entries, registration cases of %d entries each, %d at a time%n",
                     size, log.entriesPerCase(), CONCURRENT_CASES);
             ConformanceCostBench bench = new ConformanceCostBench(directory, engine, log);
             bench.measureChecker(log.roundToWholeCases(WARM_UP), false);
@@ -79,7 +78,7 @@ public final class ConformanceCostBench {
             bench.measureWitness(head, "after a restart");
             SyntheticCaseLog wideLog = createLog(ledgerNode.ledger(), before, MANY_CONCURRENT_CASES);
             size = wideLog.roundToWholeCases(0);
-            new ConformanceCostBench(directory.resolve("crowd"), engine, wideLog)
+            new ConformanceCostBench(directory.resolve("many-cases"), engine, wideLog)
                     .measureWitness(
                             wideLog.head(size),
                             "fresh, %d entries of %d cases at a time".formatted(size, MANY_CONCURRENT_CASES));
@@ -120,12 +119,11 @@ public final class ConformanceCostBench {
         double seconds = (cpuNanos() - start - generationNanos) / 1e9;
         if (!findings.isEmpty()) {
             throw new IllegalStateException(
-                    "the log is not lawful: " + findings.size() + " findings, first " + findings.getFirst());
+                    "the log is not conformant: " + findings.size() + " findings, first " + findings.getFirst());
         }
         if (print) {
             System.out.printf(
-                    Locale.ROOT,
-                    "  a judge that holds all cases: %.1f s, %.0f entries/s of processor time; it holds %d MB%n",
+                    "  a checker with all cases in memory: %.1f s, %.0f entries/s of CPU time; it holds %d MB%n",
                     seconds,
                     size / seconds,
                     usedHeap() - heap >> 20);
@@ -145,15 +143,14 @@ public final class ConformanceCostBench {
                         () -> EngineNode.newConformanceChecker(
                                 hash -> engine.models().findByHash(hash)))) {
             attestor.attest(head, log);
-            double seconds = (System.nanoTime() - wall) / 1e9;
+            double seconds = Timing.secondsSince(wall);
             double busy = (cpuNanos() - start) / 1e9;
             long retained = usedHeap() - heap;
             long saveStart = System.nanoTime();
             attestor.save();
             System.out.printf(
-                    Locale.ROOT,
-                    "  a witness, %s: stated after %.2f s (%.2f s of processor time, entries made and certificates"
-                            + " signed); holds %d MB; state kept in %.0f ms, %.1f MB on the disk%n",
+                    "  a witness, %s: statement after %.2f s (%.2f s of CPU time, entries generated and certificates"
+                            + " signed); holds %d MB; state saved in %.0f ms, %.1f MB on the disk%n",
                     label,
                     seconds,
                     busy,

@@ -6,9 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.chancery.perf.BenchArguments;
+import org.chancery.ledger.raft.storage.DataFiles;
+import org.chancery.perf.ChildProcesses;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.cluster.ApplicationNodeLauncher;
 import org.chancery.perf.faults.ChildJvms;
@@ -24,32 +25,23 @@ import org.chancery.perf.faults.ChildJvms;
  */
 public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
 
-    private static final String USAGE = "inbox [OPEN [CLOSED [SECONDS [DIR]]]]";
-    private static final int NUMERIC_ARGUMENTS = 3;
-
     /** With fewer open tasks, the clerks would run out of work. */
     private static final int OPEN_PER_SECOND = 10;
 
-    /** Runs the benchmark. Exits with status 2 if the arguments are invalid. */
-    public static void run(String[] arguments) throws Exception {
-        boolean keepDirectory = arguments.length == NUMERIC_ARGUMENTS + 1;
-        String[] numbers = Stream.of(arguments)
-                .limit(keepDirectory ? NUMERIC_ARGUMENTS : arguments.length)
-                .toArray(String[]::new);
-        List<Integer> sizes = BenchArguments.parse(USAGE, numbers, 100_000, 1_000_000, 180);
-        int minOpen = OPEN_PER_SECOND * (sizes.get(2) + PermitServiceFixture.CLERKS);
-        if (sizes.get(0) < minOpen) {
-            System.err.println("Nothing was started. For so long the clerks need " + minOpen + " open tasks.");
-            System.exit(2);
-        }
-        Path directory = keepDirectory
-                ? Files.createDirectories(Path.of(arguments[NUMERIC_ARGUMENTS]).toAbsolutePath())
+    public static int minOpenTasks(int seconds) {
+        return OPEN_PER_SECOND * (seconds + PermitServiceFixture.CLERKS);
+    }
+
+    /** @param kept a directory that keeps the data for later runs */
+    public static void run(int open, int closed, int seconds, Optional<Path> kept) throws Exception {
+        Path directory = kept.isPresent()
+                ? Files.createDirectories(kept.get().toAbsolutePath())
                 : Files.createTempDirectory("chancery-bench-inbox");
         System.out.println(MachineInfo.describe(directory));
         new InboxBench(Path.of(System.getProperty(ApplicationNodeLauncher.JAR_PROPERTY)), List.of(), directory)
-                .measure(sizes.get(0), sizes.get(1), sizes.get(2), System.out::println);
-        if (!keepDirectory) {
-            ChildJvms.deleteRecursively(directory);
+                .measure(open, closed, seconds, System.out::println);
+        if (kept.isEmpty()) {
+            DataFiles.deleteRecursively(directory);
         }
     }
 
@@ -60,35 +52,34 @@ public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
         Path report = directory.resolve("report");
         Path output = directory.resolve("gatling.output");
         Files.deleteIfExists(report);
+        Files.deleteIfExists(output);
         long start = System.nanoTime();
         try (ConsoleProcess console = new ConsoleProcess(jar, data, jvmOptions)) {
-            Process gatling = new ProcessBuilder(gatlingCommand(console, open, seconds, report))
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start();
+            List<String> command = gatlingCommand(console, open, seconds, report);
+            Process gatling = ChildProcesses.start(new ProcessBuilder(command), output);
             try {
                 console.awaitReady();
                 long ready = System.nanoTime();
                 Duration untilReady = console.cpuTime();
                 gatling.getOutputStream().close();
-                out.accept(String.format(Locale.ROOT, "From its start to being ready: %.0f s", (ready - start) / 1e9));
+                out.accept(String.format(Locale.ROOT, "Startup time: %.0f s", (ready - start) / 1e9));
                 boolean passed = gatling.waitFor() == 0;
                 if (Files.exists(report)) {
                     Files.readAllLines(report).forEach(out);
                 }
                 if (!passed) {
-                    throw new IOException("not all answers were right:\n" + Files.readString(output));
+                    throw new IOException("some responses were wrong:\n" + Files.readString(output));
                 }
                 double busy = (double) console.cpuTime().minus(untilReady).toNanos() / (System.nanoTime() - ready);
                 out.accept(String.format(
                         Locale.ROOT,
-                        "The node: %.1f processors busy; heap after a full collection %d MB, of %d allowed; resident at most %s",
+                        "The node: %.1f processors busy; heap after a full collection %d MB, of %d allowed; peak resident %s",
                         busy,
                         console.heapMegabytes(),
                         ConsoleProcess.HEAP_MEGABYTES,
                         console.peakResidentMegabytes()
                                 .map(peak -> peak + " MB")
-                                .orElse("is not known here")));
+                                .orElse("unknown")));
             } finally {
                 gatling.destroyForcibly();
             }
@@ -98,7 +89,7 @@ public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
     /** Builds the Gatling command, with analytics off and few resources, since it shares the machine with the node. */
     private List<String> gatlingCommand(ConsoleProcess console, int open, int seconds, Path report) {
         return List.of(
-                ConsoleProcess.jdkTool("java"),
+                ChildProcesses.jdkTool("java"),
                 "-Xmx512m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",

@@ -8,7 +8,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
@@ -17,6 +16,7 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.perf.Timing;
 import org.chancery.perf.gate.EngineVariant;
 
 /**
@@ -42,7 +42,7 @@ record InboxDataset(Path data, int open, int closed) {
             Files.writeString(sizesFile, sizes);
         }
         if (!Files.exists(sizesFile) || !Files.readString(sizesFile).equals(sizes)) {
-            throw new IOException(data + " was not begun with " + sizes + "; delete it, or name another folder");
+            throw new IOException(data + " was not created with " + sizes + "; delete it, or choose another directory");
         }
         if (Files.exists(completeMarker)) {
             return;
@@ -57,13 +57,13 @@ record InboxDataset(Path data, int open, int closed) {
             loader.loadOpenTasks(open);
             closedTasks.join();
             System.out.printf(
-                    Locale.ROOT, "%,d open and %,d closed tasks: %.0f s%n", open, closed, secondsSince(start));
+                    "%,d open and %,d closed tasks: %.0f s%n", open, closed, Timing.secondsSince(start));
             IntegrityService.Status status = engine.integrity().check(INTEGRITY_CHECK_TIMEOUT);
             if (status.checked().isEmpty() || !status.isConsistent()) {
-                throw new IOException("the database in " + data + " is not what its ledger says: " + status);
+                throw new IOException("the database in " + data + " does not match its ledger: " + status);
             }
             System.out.printf(
-                    Locale.ROOT, "%,d rows are what the ledger says: %.0f s%n", status.rows(), secondsSince(start));
+                    "%,d rows match the ledger: %.0f s%n", status.rows(), Timing.secondsSince(start));
         }
         ClerkAccounts.write(data);
         Files.createFile(completeMarker);
@@ -75,9 +75,5 @@ record InboxDataset(Path data, int open, int closed) {
         services.add(PermitServiceFixture.bundle());
         return new EngineConfig(base.nodeId(), base.database(), base.clock(), services, base.checks(), false)
                 .withDataDirectory(data.resolve("engine"));
-    }
-
-    private static double secondsSince(long nanos) {
-        return (System.nanoTime() - nanos) / 1e9;
     }
 }

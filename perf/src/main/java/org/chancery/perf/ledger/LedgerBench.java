@@ -1,10 +1,8 @@
 package org.chancery.perf.ledger;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.gate.ConformanceCostBench;
 import org.chancery.perf.gate.WitnessOverheadBench;
@@ -14,47 +12,27 @@ public final class LedgerBench {
 
     private LedgerBench() {}
 
-    public static void run(String[] arguments) throws Exception {
-        LedgerBenchOptions options;
-        try {
-            options = LedgerBenchOptions.parse(arguments);
-        } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage());
-            System.err.println(LedgerBenchOptions.USAGE);
-            System.exit(2);
-            return;
-        }
-        Path directory = Files.createTempDirectory(options.directory(), "chancery-bench-ledger");
+    public static void run(LedgerBenchOptions options) throws Exception {
+        Path directory = Files.createTempDirectory(options.directory, "chancery-bench-ledger");
         try {
             System.out.println(MachineInfo.describe(directory));
-            System.out.println("order of what follows: " + options.parts());
-            for (LedgerBenchOptions.Part part : options.parts()) {
+            System.out.println("parts: " + options.parts);
+            for (LedgerBenchOptions.Part part : options.parts) {
                 System.out.println();
                 switch (part) {
-                    case APPENDS -> new AppendThroughputBench(options, directory.resolve("race")).run();
+                    case APPENDS -> new AppendThroughputBench(options, directory.resolve("appends")).run();
                     case STORE -> new LogStoreBench(options, directory.resolve("store")).run();
                     case SIDE -> new SideLedgerBench(options, directory.resolve("side")).run();
                     case VERIFY -> new ReceiptVerificationBench(directory.resolve("verify")).run();
-                    case JUDGES ->
+                    case CONFORMANCE ->
                         ConformanceCostBench.run(
-                                directory.resolve("judges"), options.leaves().getFirst());
+                                directory.resolve("conformance"), options.leaves().getFirst());
                     case WITNESSES ->
-                        WitnessOverheadBench.run(directory.resolve("witnesses"), options.seconds(), options.rounds());
+                        WitnessOverheadBench.run(directory.resolve("witnesses"), options.seconds, options.rounds);
                 }
             }
         } finally {
-            delete(directory);
-        }
-    }
-
-    static void delete(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+            DataFiles.deleteRecursively(directory);
         }
     }
 }

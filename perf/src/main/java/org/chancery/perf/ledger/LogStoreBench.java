@@ -6,12 +6,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.verify.MerkleHasher;
 import org.chancery.ledger.verify.MerkleProofVerifier;
 import org.chancery.perf.LatencyHistogram;
@@ -41,7 +43,6 @@ final class LogStoreBench {
     void run() throws IOException {
         long maxLeaves = options.leaves().getLast();
         System.out.printf(
-                Locale.ROOT,
                 "STORE of one voter, leaves of %d + %d bytes; needs about %.1f GB in %s, deleted afterwards%n",
                 PUBLIC_BYTES,
                 PRIVATE_BYTES,
@@ -54,7 +55,7 @@ final class LogStoreBench {
                 measureOpen(leaves);
             }
         } finally {
-            LedgerBench.delete(directory);
+            DataFiles.deleteRecursively(directory);
         }
     }
 
@@ -68,7 +69,6 @@ final class LogStoreBench {
                 store.append(id, 1, i, publicPart(i), privatePart);
                 if ((i + 1) % PROGRESS_INTERVAL == 0) {
                     System.out.printf(
-                            Locale.ROOT,
                             "  filled to %,d, %.0f leaves/s%n",
                             i + 1,
                             (i + 1 - from) * 1e9 / (System.nanoTime() - start));
@@ -90,46 +90,51 @@ final class LogStoreBench {
     private void measureOpen(long leaves) throws IOException {
         double[] millis = new double[OPENINGS];
         for (int i = 0; i < OPENINGS; i++) {
-            long start = System.nanoTime();
-            LogStore store = LogStore.open(directory);
-            millis[i] = (System.nanoTime() - start) / 1e6;
-            if (store.head().size() != leaves) {
-                throw new IllegalStateException("the store has " + store.head().size() + " leaves");
-            }
-            store.close();
+            millis[i] = openMillis(leaves);
         }
-        double cold = OsPageCache.drop() ? measureColdOpen() : -1;
+        double cold = dropPageCache() ? openMillis(leaves) : -1;
+        LongSummaryStatistics files = fileSizes();
         System.out.printf(
-                Locale.ROOT,
                 "%,d leaves (%,d files, %.2f GB): opened in %s ms with its files in memory%s%n",
                 leaves,
-                fileCount(),
-                totalBytes() / 1e9,
+                files.getCount(),
+                files.getSum() / 1e9,
                 SampleSummary.of(millis),
                 cold < 0
-                        ? "; from the disk not measured: only root may empty the system's caches"
+                        ? "; from the disk not measured: only root can drop the page cache"
                         : String.format(Locale.ROOT, ", in %.0f ms from the disk", cold));
     }
 
-    private double measureColdOpen() {
+    private double openMillis(long leaves) {
         long start = System.nanoTime();
-        LogStore store = LogStore.open(directory);
-        double millis = (System.nanoTime() - start) / 1e6;
-        store.close();
-        return millis;
-    }
-
-    private long fileCount() throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(Files::isRegularFile).count();
+        try (LogStore store = LogStore.open(directory)) {
+            double millis = (System.nanoTime() - start) / 1e6;
+            if (store.size() != leaves) {
+                throw new IllegalStateException("the store has " + store.size() + " leaves");
+            }
+            return millis;
         }
     }
 
-    private long totalBytes() throws IOException {
+    /**
+     * Drops the page cache, as after a reboot. This is safe, but slows down other processes that read files.
+     *
+     * @return whether it succeeded, which requires root on Linux
+     */
+    private static boolean dropPageCache() {
+        try {
+            Files.writeString(Path.of("/proc/sys/vm/drop_caches"), "3\n");
+            return true;
+        } catch (IOException notAllowed) {
+            return false;
+        }
+    }
+
+    private LongSummaryStatistics fileSizes() throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile)
                     .mapToLong(file -> file.toFile().length())
-                    .sum();
+                    .summaryStatistics();
         }
     }
 
@@ -150,9 +155,8 @@ final class LogStoreBench {
             }
             double[] sizes = hashes.stream().mapToDouble(n -> n * Hash.LENGTH).toArray();
             System.out.printf(
-                    Locale.ROOT,
-                    "%,d leaves, %,d random leaves: inclusion proof made in %.3f ms (99 %% within %.3f, all within %.3f),"
-                            + " %s bytes; consistency proof in %.3f ms (99 %% within %.3f); every one verified%n",
+                    "%,d leaves, %,d random leaves: inclusion proof made in %.3f ms (p99 %.3f, max %.3f),"
+                            + " %s bytes; consistency proof in %.3f ms (p99 %.3f); every one verified%n",
                     leaves,
                     PROOFS,
                     inclusion.percentile(0.5),

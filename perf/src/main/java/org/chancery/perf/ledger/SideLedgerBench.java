@@ -1,13 +1,12 @@
 package org.chancery.perf.ledger;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
@@ -16,6 +15,7 @@ import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.SampleSummary;
+import org.chancery.perf.Timing;
 
 /** Measures a side ledger's throughput for readings, and its effect on the main ledger's append latency. */
 final class SideLedgerBench {
@@ -44,10 +44,10 @@ final class SideLedgerBench {
                     .filter(side -> side.writableTerm().isPresent())
                     .isPresent());
             Ledger side = main.sideLedgers().ledger(NAME).orElseThrow();
-            double[] rates = new double[options.rounds()];
-            double[] idleMillis = new double[options.rounds()];
-            double[] loadedMillis = new double[options.rounds()];
-            for (int round = -1; round < options.rounds(); round++) { // the first round is a warm-up
+            double[] rates = new double[options.rounds];
+            double[] idleMillis = new double[options.rounds];
+            double[] loadedMillis = new double[options.rounds];
+            for (int round = -1; round < options.rounds; round++) { // the first round is a warm-up
                 double quiet = measureLatency(main).percentile(0.5);
                 LatencyHistogram[] latencies = new LatencyHistogram[1];
                 Thread writer = Thread.ofPlatform().start(() -> latencies[0] = measureLatency(main));
@@ -60,7 +60,6 @@ final class SideLedgerBench {
                 }
             }
             System.out.printf(
-                    Locale.ROOT,
                     "SIDE ledger, readings of %d bytes, %,d at a time: %s a second; an append to the main ledger takes %s ms"
                             + " meanwhile, %s ms without (medians)%n",
                     READING_BYTES,
@@ -74,7 +73,7 @@ final class SideLedgerBench {
     private double measureThroughput(Ledger side) {
         long term = side.writableTerm().orElseThrow();
         long start = System.nanoTime();
-        long deadline = start + TimeUnit.SECONDS.toNanos(options.seconds());
+        long deadline = start + TimeUnit.SECONDS.toNanos(options.seconds);
         long appended = 0;
         while (System.nanoTime() < deadline) {
             List<LedgerEntry> readings = Stream.generate(() -> LedgerTarget.randomEntry(READING_BYTES))
@@ -89,9 +88,9 @@ final class SideLedgerBench {
     private LatencyHistogram measureLatency(Ledger main) {
         long term = main.writableTerm().orElseThrow();
         LatencyHistogram latencies = new LatencyHistogram();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.seconds());
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.seconds);
         for (long now = System.nanoTime(); now < deadline; now = System.nanoTime()) {
-            main.append(LedgerTarget.randomEntry(options.bytes()), term);
+            main.append(LedgerTarget.randomEntry(options.bytes), term);
             latencies.record(System.nanoTime() - now);
         }
         return latencies;
@@ -105,13 +104,7 @@ final class SideLedgerBench {
         return new LedgerEntry(UUID.randomUUID(), record.getBytes(StandardCharsets.UTF_8), new byte[0]);
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new IllegalStateException("the voters did not get ready");
-            }
-            TimeUnit.MILLISECONDS.sleep(10);
-        }
+    private static void await(Timing.Condition condition) throws IOException, InterruptedException {
+        Timing.await("the voters", TIMEOUT, 10, condition);
     }
 }

@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
@@ -21,6 +19,7 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.processes.est.BusinessRegistrationChecks;
@@ -55,20 +54,17 @@ public final class ScenariosBench {
                     engine.service(ScenarioService.class),
                     ModelFiles.read(registration.resources()).with(registration.scenarios()));
         } finally {
-            try (Stream<Path> all = Files.walk(directory)) {
-                all.sorted(Comparator.reverseOrder())
-                        .forEach(path -> path.toFile().delete());
-            }
+            DataFiles.deleteRecursively(directory);
         }
     }
 
     private static void measure(ScenarioService scenarios, ModelFiles files) {
-        report("making ready, while the tab opens", 1, round -> {
+        report("preparation, while the tab opens", 1, round -> {
             long start = System.nanoTime();
             scenarios.prepare(ANALYST, files);
             return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         });
-        report("bank-rejects, the first of this node", 1, round -> time(scenarios, files, LONGEST));
+        report("bank-rejects, first run on this node", 1, round -> time(scenarios, files, LONGEST));
         report("bank-rejects again", ROUNDS, round -> time(scenarios, files, LONGEST));
         report("bank-rejects after a change of the model", ROUNDS, round -> {
             String changed = files.texts().get("est.bpmn") + "<!-- " + round + " -->";

@@ -12,13 +12,13 @@ class RequestTrackerTest {
 
     @Test
     void eachCountsOnceAndHasFailedAfterItsLastAttempt() {
-        assertThat(requestWithResponses("told ok")).contains("ok");
-        assertThat(requestWithResponses("refused stopping", "told ok")).contains("ok");
-        assertThat(requestWithResponses("refused dead", "unknown silent", "told too late"))
+        assertThat(requestWithResponses("success ok")).contains("ok");
+        assertThat(requestWithResponses("rejected stopping", "success ok")).contains("ok");
+        assertThat(requestWithResponses("rejected dead", "unknown silent", "success too late"))
                 .isEmpty();
 
         assertThat(requests.failed()).isOne();
-        assertThat(requests.toString()).startsWith("3 requests: 1 answered at once, 1 when repeated, 1 failed;");
+        assertThat(requests.toString()).startsWith("3 requests: 1 succeeded at once, 1 after a retry, 1 failed;");
     }
 
     private Optional<String> requestWithResponses(String... responses) {

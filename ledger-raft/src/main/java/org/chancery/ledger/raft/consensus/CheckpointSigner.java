@@ -14,7 +14,7 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
-import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
@@ -82,11 +82,10 @@ public final class CheckpointSigner implements AutoCloseable {
 
     private Optional<Checkpoint> readStored() {
         try {
-            Optional<byte[]> stored = VoterDirectory.read(file);
+            Optional<String> stored = DataFiles.readText(file);
             return stored.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(CheckpointNote.parse(new String(stored.get(), StandardCharsets.UTF_8))
-                            .toCheckpoint());
+                    : Optional.of(CheckpointNote.parse(stored.get()).toCheckpoint());
         } catch (MalformedTextException e) {
             LOG.warn("{} is not a checkpoint", file, e);
             return Optional.empty();
@@ -110,8 +109,7 @@ public final class CheckpointSigner implements AutoCloseable {
     /** @throws LedgerException.Unavailable if this voter has never had a key */
     public synchronized Checkpoint latest() {
         return latest.orElseThrow(() -> new LedgerException.Unavailable(
-                "No checkpoint was signed here yet: this node is waiting for the log's key. Nothing is lost; retry later",
-                null));
+                "No checkpoint was signed here yet: this node is waiting for the log's key. Nothing is lost; retry later"));
     }
 
     private synchronized boolean covers(long size) {
@@ -128,7 +126,7 @@ public final class CheckpointSigner implements AutoCloseable {
         while (!covers(size)) {
             long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
             if (left <= 0 || closed) {
-                throw new LedgerException.Unavailable("No checkpoint covers " + size + " leaves yet", null);
+                throw new LedgerException.Unavailable("No checkpoint covers " + size + " leaves yet");
             }
             awaited = true;
             notifyAll();
@@ -208,7 +206,7 @@ public final class CheckpointSigner implements AutoCloseable {
     }
 
     private void write(Checkpoint checkpoint) {
-        VoterDirectory.write(file, checkpoint.note().getBytes(StandardCharsets.UTF_8));
+        DataFiles.write(file, checkpoint.note().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Signs any remaining leaves and stops; the latest checkpoint stays available. */

@@ -22,7 +22,7 @@ final class DiskSpaceMonitor implements AutoCloseable {
     private final VoterSlot slot;
     private final LocalVoterGroup group;
     private final Thread thread =
-            Thread.ofPlatform().daemon().name("disk-watch").unstarted(this::run);
+            Thread.ofPlatform().daemon().name("disk-monitor").unstarted(this::run);
     private boolean suspended;
     private volatile boolean closed;
 
@@ -67,7 +67,7 @@ final class DiskSpaceMonitor implements AutoCloseable {
             suspended = true;
             LOG.error("{} is suspended until its disk has space: {}. Nothing is lost", slot.id(), disk.describe());
             slot.markFailed(new LedgerException.Unavailable(
-                    slot.id() + " is suspended until its disk has space: " + disk.describe(), null));
+                    slot.id() + " is suspended until its disk has space: " + disk.describe()));
             group.stop(slot.id());
         }
     }

@@ -1,7 +1,5 @@
 package org.chancery.ledger.raft.keyadmin;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +24,7 @@ import org.chancery.ledger.raft.keys.LogKeyFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.raft.voter.GroupTopology;
 import org.chancery.ledger.raft.voter.VoterSlot;
+import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
 import org.chancery.ledger.verify.MalformedTextException;
@@ -64,11 +63,6 @@ final class LogKeyRotation {
         this.clock = clock;
         this.files = LogKeyFiles.main(config.data());
         this.localVoters = GroupTopology.of(config).localVoters();
-    }
-
-    /** See {@link LogKeyAdmin#history}. */
-    static Optional<String> publishedHistory(Path data) {
-        return KeyEntryIndex.lacksOfficers(data) ? Optional.empty() : LogKeyFiles.publishedHistory(data);
     }
 
     /** See {@link LogKeyAdmin#rotate}. */
@@ -221,7 +215,7 @@ final class LogKeyRotation {
     void requireLog() {
         if (!LocalVoterGroup.isInitialized(config)) {
             throw new LedgerException.Unavailable(
-                    "The key was not changed: there is no log in " + config.data() + " yet.", null);
+                    "The key was not changed: there is no log in " + config.data() + " yet.");
         }
     }
 
@@ -231,8 +225,7 @@ final class LogKeyRotation {
             throw new LedgerException.Unavailable(
                     "The key was not changed: " + since
                             + " is in the future. Give the earliest time, in UTC, at which"
-                            + " the key may have been compromised.",
-                    null);
+                            + " the key may have been compromised.");
         }
     }
 
@@ -260,7 +253,7 @@ final class LogKeyRotation {
         if (!compromised.name().equals(config.origin())
                 || current.filter(compromised::equals).isPresent()) {
             throw new LedgerException.Unavailable(
-                    "Nothing was recorded: this is the log's current key, or not a key of this log.", null);
+                    "Nothing was recorded: this is the log's current key, or not a key of this log.");
         }
     }
 
@@ -356,8 +349,7 @@ final class LogKeyRotation {
                 throw new LedgerException.Unavailable(
                         "The key was not changed: the witnesses required by witnesses.policy have not signed the entry"
                                 + " that announces the new key, and cannot do so later under the old one. The old key is in"
-                                + " use. Make sure they are reachable, then repeat the command.",
-                        null);
+                                + " use. Make sure they are reachable, then repeat the command.");
             }
             if (System.nanoTime() > deadline) {
                 return receipt;
@@ -367,11 +359,7 @@ final class LogKeyRotation {
     }
 
     private static boolean isMet(WitnessPolicy policy, String receipt) {
-        try {
-            ReceiptText read = ReceiptText.parse(receipt.getBytes(StandardCharsets.UTF_8));
-            return policy.evaluate(read.checkpoint().note()).met();
-        } catch (MalformedTextException e) {
-            throw new IllegalStateException("cannot parse a receipt issued by this log", e);
-        }
+        CheckpointNote checkpoint = ReceiptText.ofIssued(receipt).checkpoint();
+        return policy.evaluate(checkpoint.note()).met();
     }
 }

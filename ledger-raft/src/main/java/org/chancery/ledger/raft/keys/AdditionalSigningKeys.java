@@ -74,7 +74,7 @@ public final class AdditionalSigningKeys {
     }
 
     private void pin(LogKeyFiles files, String location, NoteSigner key, boolean hasEntries, String remedy) {
-        VerifierKey opened = new VerifierKey(origin, key.algorithm(), key.publicKey());
+        VerifierKey opened = key.verifierKey();
         Optional<VerifierKey> known = files.findCurrentKey();
         if (hasEntries && known.filter(before -> !before.equals(opened)).isPresent()) {
             throw keyError(
@@ -91,7 +91,6 @@ public final class AdditionalSigningKeys {
                 "The log has signed with " + algorithm.label().toUpperCase(Locale.ROOT) + ", but " + problem
                         + ". A new key that no entry announces would look forged. Nothing was changed: "
                         + remedy + ", then start again. If no copy is left: ./chancery keys lost --algorithm "
-                        + algorithm.label() + " (docs/how-to/manage-keys.md).",
-                null);
+                        + algorithm.label() + " (docs/how-to/manage-keys.md).");
     }
 }

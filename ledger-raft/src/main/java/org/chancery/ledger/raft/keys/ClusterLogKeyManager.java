@@ -1,5 +1,7 @@
 package org.chancery.ledger.raft.keys;
 
+import static org.chancery.ledger.log.FileSigningKey.passwordFile;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +22,7 @@ import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.raft.membership.ClusterFile;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
 import org.chancery.ledger.raft.membership.MemberKey;
-import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.transport.NodeFilesCodec;
 import org.chancery.ledger.raft.voter.VoterSlot;
 import org.chancery.ledger.verify.KeyEvent;
@@ -230,8 +232,7 @@ public final class ClusterLogKeyManager {
             throw new LedgerException.Unavailable(
                     "The key was not changed: of " + all
                             + " nodes, a majority must have the next key before the old one is retired, but "
-                            + String.join("; ", failures) + ". Fix that, then repeat the command.",
-                    null);
+                            + String.join("; ", failures) + ". Fix that, then repeat the command.");
         }
         failures.forEach(one -> LOG.warn("One node will get the log's next key later: {}", one));
     }
@@ -273,28 +274,24 @@ public final class ClusterLogKeyManager {
                 ? keySlot.current()
                 : keySlot.newFileName();
         Path target = slot.directory().logKey(file);
-        VoterDirectory.writeDurably(passwordOf(target), files.get(PASSWORD)); // first: without it the key would be lost
-        VoterDirectory.writeDurably(target, files.get(KEY));
+        DataFiles.writeDurably(passwordFile(target), files.get(PASSWORD)); // first: without it the key would be lost
+        DataFiles.writeDurably(target, files.get(KEY));
         if (keySlot.findFile(expected, slot.directory()).isEmpty()) {
             Files.delete(target);
-            Files.delete(passwordOf(target));
+            Files.delete(passwordFile(target));
             throw new IOException("the received key is not the authorised one");
         }
         return file;
     }
 
-    private static Path passwordOf(Path key) {
-        return key.resolveSibling(key.getFileName() + ".password");
-    }
-
     private byte[] encryptFor(String member, String file, byte[] record) {
         ClusterFile.NodeEntry target = nodes.current()
                 .findNode(member)
-                .orElseThrow(() -> new LedgerException.Unavailable("There is no node " + member, null));
+                .orElseThrow(() -> new LedgerException.Unavailable("There is no node " + member));
         Path key = slot.directory().logKey(file);
         Map<String, byte[]> files = Map.of(
-                KEY, VoterDirectory.read(key).orElseThrow(),
-                PASSWORD, VoterDirectory.read(passwordOf(key)).orElseThrow(),
+                KEY, DataFiles.read(key).orElseThrow(),
+                PASSWORD, DataFiles.read(passwordFile(key)).orElseThrow(),
                 RECORD, record);
         return MemberKey.wrap(MemberKey.publicKey(target.certificate()), info(member), NodeFilesCodec.encode(files));
     }
@@ -316,7 +313,7 @@ public final class ClusterLogKeyManager {
     private byte[] handleKeyRequest(byte[] request) {
         String[] fields = new String(request, StandardCharsets.UTF_8).split("\n");
         if (keys.logKey().isEmpty()) {
-            throw new LedgerException.Unavailable(slot.id() + " has no log signing key either", null);
+            throw new LedgerException.Unavailable(slot.id() + " has no log signing key either");
         }
         LogKeyFiles keySlot =
                 new LogKeyFiles(data, SignatureAlgorithm.of(fields[1]).orElseThrow());
@@ -340,8 +337,7 @@ public final class ClusterLogKeyManager {
         return keys.logKey()
                 .orElseThrow(() -> new LedgerException.Unavailable(
                         "This node has no log signing key, and no peer has provided one yet. It signs"
-                                + " nothing until then; the ledger keeps running",
-                        null));
+                                + " nothing until then; the ledger keeps running"));
     }
 
     private boolean tryFetch(LogKeyFiles keySlot, VerifierKey expected, String other) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.raft.membership.MemberKey;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 
 /**
@@ -67,8 +68,7 @@ public final class GroupKeyRing {
                             + " keys/member.p12 match in none of "
                             + members.stream().map(Member::id).toList()
                             + ". Nothing was changed: restore the keys directory of any voter from a backup, then start"
-                            + " again.",
-                    null);
+                            + " again.");
         }
         if (all.isEmpty()) {
             addGeneration(all);
@@ -173,9 +173,8 @@ public final class GroupKeyRing {
     /** Reads the generations this member can unwrap; none if its file is missing or corrupt, or its key was lost. */
     private static Map<Long, byte[]> read(Member member) {
         Path file = member.directory().groupKeys();
-        List<String> lines = VoterDirectory.read(file)
-                .map(bytes ->
-                        new String(bytes, StandardCharsets.US_ASCII).lines().toList())
+        List<String> lines = DataFiles.readText(file)
+                .map(text -> text.lines().toList())
                 .orElse(List.of());
         return hasSupportedHeader(file, lines) ? unwrapAll(member, lines) : new LinkedHashMap<>();
     }
@@ -208,8 +207,7 @@ public final class GroupKeyRing {
             throw new LedgerException.Unavailable(
                     "The group's keys in " + file + " begin with " + header + ", this program supports " + HEADER
                             + ". Nothing was changed: use the version of the program that wrote them, or, if none did,"
-                            + " move the file away and start again: it is rebuilt from the other voters' files.",
-                    null);
+                            + " move the file away and start again: it is rebuilt from the other voters' files.");
         }
         return header.equals(HEADER);
     }
@@ -227,7 +225,7 @@ public final class GroupKeyRing {
         generations.forEach((id, secret) -> members.forEach(member -> appendLine(
                 file, HexFormat.of().toHexDigits(id), member.id(), member.key().publicKey(), secret)));
         byte[] bytes = file.toString().getBytes(StandardCharsets.US_ASCII);
-        members.forEach(member -> VoterDirectory.writeDurably(member.directory().groupKeys(), bytes));
+        members.forEach(member -> DataFiles.writeDurably(member.directory().groupKeys(), bytes));
     }
 
     private static void appendLine(StringBuilder file, String name, String member, byte[] publicKey, byte[] secret) {

@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -23,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.NodeRole;
-import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.storage.DataFiles;
 
 /**
  * The {@code data/cluster} file, which lists a cluster's voters and is identical on every node. The first line is
@@ -99,8 +98,8 @@ public record ClusterFile(
      * @throws LedgerException.Unavailable if the file is invalid, with the line number
      */
     public static Optional<ClusterFile> read(Path data) {
-        return VoterDirectory.read(pathIn(data))
-                .map(bytes -> parse(pathIn(data), new String(bytes, StandardCharsets.UTF_8)));
+        return DataFiles.readText(pathIn(data))
+                .map(text -> parse(pathIn(data), text));
     }
 
     /**
@@ -110,7 +109,7 @@ public record ClusterFile(
     public static void requireStandalone(Path data, String reason) {
         if (read(data).isPresent()) {
             throw new LedgerException.Unavailable(
-                    data + " belongs to a node of a cluster. " + reason + ". Nothing was changed", null);
+                    data + " belongs to a node of a cluster. " + reason + ". Nothing was changed");
         }
     }
 
@@ -172,13 +171,12 @@ public record ClusterFile(
                 file + " cannot be used, line " + line + ": " + reason
                         + ". Nothing was started; fix that line. If you copy the file from another node instead, run"
                         + " './chancery join --renew' here before the next start: a group key added in the meantime"
-                        + " would be missing otherwise",
-                null);
+                        + " would be missing otherwise");
     }
 
     /** Writes the file atomically. It is world-readable, as it holds no secrets. */
     public void write(Path data) {
-        VoterDirectory.writePublic(pathIn(data), text().getBytes(StandardCharsets.UTF_8));
+        DataFiles.writePublic(pathIn(data), text().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the file's content. */
@@ -210,11 +208,7 @@ public record ClusterFile(
     }
 
     private static String base64(X509Certificate certificate) {
-        try {
-            return Base64.getEncoder().encodeToString(certificate.getEncoded());
-        } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("cannot encode a parsed certificate", e);
-        }
+        return Base64.getEncoder().encodeToString(MemberKey.encode(certificate));
     }
 
     public boolean isRemoved(String id) {

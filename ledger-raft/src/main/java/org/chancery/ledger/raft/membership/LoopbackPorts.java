@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 
 /** Allocates loopback ports for local voters. */
@@ -33,18 +34,17 @@ public final class LoopbackPorts {
     public static int port(VoterDirectory directory, int configured, Set<Integer> others) {
         if (configured != 0 && !isFree(configured)) {
             throw new LedgerException.Unavailable(
-                    "Port " + configured + " on " + HOST + " is taken; configure another one, or 0 for a free one",
-                    null);
+                    "Port " + configured + " on " + HOST + " is taken; configure another one, or 0 for a free one");
         }
         int port = configured != 0 ? configured : storedOrFree(directory, others);
         others.add(port);
-        VoterDirectory.write(directory.address(), (HOST + ":" + port + "\n").getBytes(StandardCharsets.US_ASCII));
+        DataFiles.write(directory.address(), (HOST + ":" + port + "\n").getBytes(StandardCharsets.US_ASCII));
         return port;
     }
 
     private static int storedOrFree(VoterDirectory directory, Set<Integer> others) {
-        return VoterDirectory.read(directory.address())
-                .map(bytes -> new String(bytes, StandardCharsets.US_ASCII).strip())
+        return DataFiles.readText(directory.address())
+                .map(String::strip)
                 .filter(line -> line.matches(".*:\\d{1,5}"))
                 .map(line -> Integer.parseInt(line.substring(line.lastIndexOf(':') + 1)))
                 .filter(port -> port > 0 && !others.contains(port) && isFree(port))
@@ -54,8 +54,7 @@ public final class LoopbackPorts {
                         .findFirst()
                         .orElseThrow(() -> new LedgerException.Unavailable(
                                 "No port on " + HOST + " is free between " + FIRST_PORT + " and " + LAST_PORT
-                                        + "; configure the voters' ports",
-                                null)));
+                                        + "; configure the voters' ports")));
     }
 
     /** Returns whether the port can be bound now. */

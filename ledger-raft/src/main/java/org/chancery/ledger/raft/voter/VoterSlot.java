@@ -3,13 +3,11 @@ package org.chancery.ledger.raft.voter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.raft.consensus.LeafDispatcher;
 import org.chancery.ledger.raft.consensus.LedgerReplica;
 import org.chancery.ledger.raft.storage.VoterDirectory;
-import org.chancery.ledger.verify.MerkleHasher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +15,6 @@ import org.slf4j.LoggerFactory;
 public final class VoterSlot {
 
     private static final Logger LOG = LoggerFactory.getLogger(VoterSlot.class);
-    private static final TreeHead EMPTY = new TreeHead(0, new Hash(MerkleHasher.empty()));
 
     private final String id;
     private final String kind;
@@ -73,7 +70,7 @@ public final class VoterSlot {
     /** @throws LedgerException with the reason, if the voter is not running */
     public RunningVoter requireRunning() {
         return running.orElseThrow(
-                () -> failure.orElseGet(() -> new LedgerException.Unavailable("Voter " + id + " is stopped", null)));
+                () -> failure.orElseGet(() -> new LedgerException.Unavailable("Voter " + id + " is stopped")));
     }
 
     /** @throws LedgerException if the voter currently has no replica of this side ledger */
@@ -82,7 +79,7 @@ public final class VoterSlot {
                 .sideLedgers()
                 .replica(side)
                 .orElseThrow(() -> new LedgerException.Unavailable(
-                        id + " does not have the ledger " + side + " yet; try again in a moment", null));
+                        id + " does not have the ledger " + side + " yet; try again in a moment"));
     }
 
     /**
@@ -98,7 +95,7 @@ public final class VoterSlot {
         } catch (LedgerException storeFailed) {
             LOG.debug("{} cannot read its tree head", id, storeFailed);
         }
-        return lastHeads.getOrDefault(side, EMPTY);
+        return lastHeads.getOrDefault(side, TreeHead.EMPTY);
     }
 
     /** @throws LedgerException for the first damaged store of any ledger */
