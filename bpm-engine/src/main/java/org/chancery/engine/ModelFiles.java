@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.ledger.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;

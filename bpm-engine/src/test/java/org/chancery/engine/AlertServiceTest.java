@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.ledger.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;

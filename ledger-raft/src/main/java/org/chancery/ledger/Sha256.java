@@ -1,5 +1,6 @@
 package org.chancery.ledger;
 
+import java.util.Base64;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -31,6 +32,18 @@ public final class Sha256 {
     public static String hex(String text) {
         return HexFormat.of().formatHex(of(text));
     }
+
+
+
+    /** Returns the hash as 43 characters of unpadded base64url. */
+    public static String base64Url(byte[] content) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(of(content));
+    }
+
+    public static String base64Url(String text) {
+        return base64Url(text.getBytes(StandardCharsets.UTF_8));
+    }
+
 
     /** Returns a new digest for incremental hashing. */
     public static MessageDigest newDigest() {

@@ -1,6 +1,6 @@
 package org.chancery.twin;
 
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A document in the journal that a case record references by its {@linkplain org.chancery.engine.Sha256#base64Url(String) hash}.
+ * A document in the journal that a case record references by its {@linkplain org.chancery.ledger.Sha256#base64Url(String) hash}.
  *
  * @param at when it was attached to the case
  * @param text empty if this node has no document with that hash, or the document names a household device

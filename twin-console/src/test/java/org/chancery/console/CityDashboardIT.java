@@ -1,6 +1,6 @@
 package org.chancery.console;
 
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 
 /**
  * Identifies a retried submission and verifies that its content is the same. The caller's key is stored only as a hash,

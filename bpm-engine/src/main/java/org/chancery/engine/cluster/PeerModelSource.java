@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.ConformanceCheckerFactory;

@@ -23,7 +23,7 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.device.DeviceRepository.Row;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.RecordDigests;
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;

@@ -1,7 +1,7 @@
 package org.chancery.engine.documents;
 
 import org.chancery.engine.AesGcm;
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -2,7 +2,7 @@ package org.chancery.engine.gate;
 
 import java.util.Arrays;
 import java.util.Base64;
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 
 /** Computes the hashes used in records, all in base64url without padding (RFC 4648 §5). */
 public final class RecordDigests {

@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.UUID;
 import org.chancery.engine.RecordId;
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 
 /**
  * Computes commitments to named values, each of which can later be disclosed on its own. A commitment is the SHA-256 of

@@ -1,7 +1,7 @@
 package org.chancery.engine.inbox;
 
 import org.chancery.engine.AesGcm;
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import static org.chancery.engine.json.JsonCodec.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;

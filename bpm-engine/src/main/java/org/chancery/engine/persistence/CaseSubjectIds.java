@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import org.chancery.engine.form.FormField;
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 
 /**
  * Derives the subject key ids of the people in a case. The applicant uses their person id, which the case stores

@@ -1,7 +1,7 @@
 package org.chancery.engine.persistence;
 
 import org.chancery.engine.AesGcm;
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.chancery.engine.AuditReport.Difference;
 import org.chancery.engine.RowRestoration;
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import org.chancery.engine.rowimage.TableDefinition;
 
 /**

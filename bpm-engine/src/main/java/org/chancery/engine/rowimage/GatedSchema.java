@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 
 /**
  * The gated tables of a database, numbered identically on every node and database product. All {@code ACT_} and

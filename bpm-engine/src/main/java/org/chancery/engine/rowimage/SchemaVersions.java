@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 
 /**
  * The schema versions that this release supports (ADR 0030). Each consists of the {@linkplain SchemaModules modules'}

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import org.operaton.bpm.engine.impl.cfg.IdGenerator;
 
 /**

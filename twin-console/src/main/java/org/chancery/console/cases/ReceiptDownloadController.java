@@ -10,7 +10,7 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.Receipt;
-import org.chancery.ledger.proof.CaseProofPage;
+import org.chancery.audit.CaseProofPage;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;

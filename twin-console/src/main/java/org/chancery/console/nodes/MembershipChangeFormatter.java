@@ -1,6 +1,6 @@
 package org.chancery.console.nodes;
 
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.function.BiFunction;

@@ -1,6 +1,6 @@
 package org.chancery.console.security;
 
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package org.chancery.console.security;
 
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.util.List;

@@ -1,6 +1,6 @@
 package org.chancery.console.shell;
 
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import com.vaadin.flow.component.UI;
 import java.util.HexFormat;
 

@@ -1,6 +1,6 @@
 package org.chancery.twin.workers;
 
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package org.chancery.twin.alerting;
 
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.CityServices.TWIN;

@@ -1,6 +1,6 @@
 package org.chancery.twin.alerting;
 
-import org.chancery.engine.Sha256;
+import org.chancery.ledger.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,5 +1,8 @@
 package org.chancery.ledger.raft.keys;
 
+import java.nio.file.Files;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -268,10 +271,13 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
     }
 
     private static void remove(Predicate<String> filter, List<VoterDirectory> voters) {
-        voters.stream()
-                .flatMap(voter -> DataFiles.list(voter.keys()))
-                .filter(file -> filter.test(file.getFileName().toString()))
-                .forEach(DataFiles::deleteIfExists);
+        for (VoterDirectory voter : voters) { // a directory that cannot be listed must fail, or it would keep its old keys
+try (var old = Files.newDirectoryStream(voter.keys(), file -> filter.test(file.getFileName().toString()))) {
+old.forEach(DataFiles::deleteIfExists);
+} catch (IOException e) {
+throw new UncheckedIOException(e);
+}
+}
     }
 
     /** Returns whether a file of this name in a voter's {@code keys} belongs to this algorithm. */
