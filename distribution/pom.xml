@@ -23,6 +23,16 @@
     <!-- The installed features. -->
     <dependency>
       <groupId>org.chancery</groupId>
+      <artifactId>reports</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>city</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
       <artifactId>ratings</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -46,6 +56,17 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>rules</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

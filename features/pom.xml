@@ -14,6 +14,8 @@
 
   <modules>
     <module>ratings</module>
+    <module>city</module>
+    <module>reports</module>
   </modules>
 
   <dependencies>
@@ -63,6 +65,17 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>ledger-raft</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

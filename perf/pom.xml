@@ -63,7 +63,7 @@
     <dependency>
       <!-- The city's benchmarks run on the application's class path. -->
       <groupId>org.chancery</groupId>
-      <artifactId>twin-console</artifactId>
+      <artifactId>city</artifactId>
       <version>${project.version}</version>
       <exclusions>
         <exclusion>

@@ -1,5 +1,7 @@
 package org.chancery;
 
+import com.vaadin.flow.component.dependency.JsModule;
+import com.vaadin.flow.component.dependency.NpmPackage;
 import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.page.AppShellConfigurator;
 import com.vaadin.flow.component.page.Push;
@@ -23,15 +25,19 @@ import org.springframework.context.annotation.Import;
 @Import({
     NodeConfiguration.class,
     ConsoleConfiguration.class,
-    CityConfiguration.class,
+    
     SlaConfiguration.class,
     OrganisationConfiguration.class,
-    NotificationConfiguration.class,
+    
     ProcessAdminConfiguration.class,
     DocumentConfiguration.class,
     StartupReporter.class
 })
 @Push
+// The front-end bundle is built without the features. These libraries load on demand.
+@NpmPackage(value = "maplibre-gl", version = "6.17.0")
+@NpmPackage(value = "echarts", version = "6.1.0")
+@JsModule("./libraries/libraries.js")
 @StyleSheet(Lumo.STYLESHEET)
 @StyleSheet("console/tokens.css")
 @StyleSheet("console/icons.css")
@@ -45,19 +51,11 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/decisions.css")
 @StyleSheet("console/changes.css")
 @StyleSheet("console/case.css")
-@StyleSheet("console/city-rails.css")
-@StyleSheet("console/city.css")
-@StyleSheet("console/city-bars.css")
-@StyleSheet("console/city-map.css")
-@StyleSheet("console/city-sizes.css")
 @StyleSheet("console/backtest.css")
 @StyleSheet("console/duties.css")
 @StyleSheet("console/clock.css")
 @StyleSheet("console/pages.css")
-@StyleSheet("console/devices.css")
-@StyleSheet("console/households.css")
 @StyleSheet("console/notices.css")
-@StyleSheet("console/effects.css")
 @StyleSheet("console/inbox.css")
 @StyleSheet("console/workshop.css")
 @StyleSheet("console/edit.css")
@@ -84,7 +82,7 @@ public class Application implements AppShellConfigurator {
         application.addListeners(
                 new StartupDiagnostics.DemoLoopbackCheck(),
                 new StartupDiagnostics.PortCheck(),
-                new CitySettingsStore(),
+                
                 new NodeRoleSelector());
         return application;
     }

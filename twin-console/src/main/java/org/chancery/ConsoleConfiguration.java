@@ -1,5 +1,6 @@
 package org.chancery;
 
+import org.springframework.beans.factory.ObjectProvider;
 import com.vaadin.flow.server.VaadinServiceInitListener;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -8,7 +9,6 @@ import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.api.AnonymousRateLimiter;
 import org.chancery.console.api.LogKeyFile;
-import org.chancery.console.city.CaseEvidenceController;
 import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.erasures.ErasureFormatter;
 import org.chancery.console.inbox.TaskPanelFactory;
@@ -123,12 +123,11 @@ class ConsoleConfiguration {
             MessageBundles texts,
             DateTimeFormats time,
             DocumentPanelFactory folders,
-            CaseEvidenceController exhibits,
             SlaPanelFactory clocks,
             UiChangeBroadcaster live,
             List<ConsoleModule> modules) {
         return new TaskPanelFactory(
-                engine, modelTexts, refusals, people, texts, time, folders, exhibits, clocks, live, modules);
+                engine, modelTexts, refusals, people, texts, time, folders,  clocks, live, modules);
     }
 
     @Bean
@@ -153,6 +152,13 @@ class ConsoleConfiguration {
     VaadinServiceInitListener preferences() {
         return new UserPreferences();
     }
+
+@Bean
+VaadinServiceInitListener moduleStylesheets(ObjectProvider<ConsoleModule> modules) {
+return init -> init.addIndexHtmlRequestListener(page -> modules.orderedStream().flatMap(module -> module.stylesheets().stream())
+.forEach(name -> page.getDocument().head().appendElement("link").attr("rel", "stylesheet").attr("href", "console/" + name)));
+}
+
 
     @Bean
     VaadinServiceInitListener sessionMessages(MessageBundles texts) {

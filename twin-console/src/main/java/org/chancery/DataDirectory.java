@@ -1,5 +1,6 @@
 package org.chancery;
 
+import org.chancery.engine.StartupException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -27,7 +28,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Thrown if another process holds the lock. */
-    public static final class InUseException extends RuntimeException {
+    public static final class InUseException extends StartupException {
 
         InUseException(Path directory) {
             super("The data directory " + directory
@@ -36,9 +37,9 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Thrown if the directory cannot be created or written, or is accessible to other users. */
-    public static final class UnusableException extends RuntimeException {
+    public static final class UnusableException extends StartupException {
 
-        UnusableException(Path directory, IOException cause) {
+        public UnusableException(Path directory, IOException cause) {
             this(directory, reason(cause), cause);
         }
 

@@ -1,5 +1,6 @@
 package org.chancery;
 
+import org.chancery.engine.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,18 +17,18 @@ import org.springframework.core.env.Profiles;
  * The mode of a data directory, fixed on first start and stored in its {@code purpose} file. Demo passwords are public,
  * so demo mode must never open a production directory, and a demo log must never be continued in production.
  */
-enum DataDirectoryMode {
+public enum DataDirectoryMode {
     DEMO,
     PRODUCTION;
 
     private static final String FILE = "purpose";
 
-    static DataDirectoryMode of(Environment environment) {
+    public static DataDirectoryMode of(Environment environment) {
         return environment.acceptsProfiles(Profiles.of("demo")) ? DEMO : PRODUCTION;
     }
 
     /** Thrown if the directory has a different mode; nothing was changed. */
-    static final class MismatchException extends RuntimeException {
+    static final class MismatchException extends StartupException {
 
         private MismatchException(String problem, String advice) {
             super(problem + " Nothing was started or changed. " + advice);

@@ -1,5 +1,6 @@
 package org.chancery;
 
+import org.chancery.engine.StartupException;
 import com.vaadin.flow.component.html.H2;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
@@ -34,7 +35,6 @@ import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.proof.NodeSigningKey;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.processes.ServiceBundleProvider;
-import org.chancery.processes.city.CityServiceBundles;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.rules.HolidayCalendar;
@@ -104,7 +104,7 @@ class NodeConfiguration {
     }
 
     /** Thrown if a new log would be created on a nearly full disk. An existing log can still be read. */
-    static final class DiskFullException extends RuntimeException {
+    static final class DiskFullException extends StartupException {
 
         private DiskFullException(Path directory, DiskSpace disk) {
             super("The disk of " + directory + " is nearly full: " + disk.describe()
@@ -154,15 +154,12 @@ class NodeConfiguration {
 
     @Bean
     EngineConfig engineConfig(
-            ChanceryProperties properties,
-            Environment environment,
-            Clock clock,
+            ChanceryProperties properties, Clock clock,
             HolidayCalendar calendar,
             ObjectProvider<NotificationChannel> channels,
-            List<ServiceBundleProvider> features,
-            DocumentPolicy documents) {
-        boolean city = environment.getProperty("chancery.city.enabled", Boolean.class, false);
-        return config(properties, city, clock, calendar, features)
+            List<ServiceBundleProvider> features, DocumentPolicy documents) {
+        
+        return config(properties, clock, calendar, features)
                 .withDocumentPolicy(documents)
                 .withChannels(channels.orderedStream().toList());
     }
@@ -191,10 +188,10 @@ class NodeConfiguration {
                 .orElse("engine-1");
     }
 
-    /** @param city whether the twin is enabled; city cases have no workers without it */
+    
     static EngineConfig config(
             ChanceryProperties properties,
-            boolean city,
+            
             Clock clock,
             HolidayCalendar calendar,
             List<ServiceBundleProvider> features) {
@@ -206,11 +203,9 @@ class NodeConfiguration {
                     calendar.lastDay());
         }
         List<ServiceBundle> services = new ArrayList<>();
-        features.forEach(feature -> services.add(feature.bundle(legal)));
+        features.forEach(feature -> services.addAll(feature.bundles(legal)));
         services.add(BusinessRegistrationBundle.bundle(legal));
-        if (city) {
-            services.addAll(CityServiceBundles.bundles(legal));
-        }
+        
         return new EngineConfig(
                         "engine-1",
                         database(properties),
@@ -239,7 +234,7 @@ class NodeConfiguration {
     }
 
     /** Thrown if the custom holiday calendars cannot be read. */
-    static final class CalendarLoadException extends RuntimeException {
+    static final class CalendarLoadException extends StartupException {
 
         private CalendarLoadException(RuntimeException cause) {
             super(
@@ -349,7 +344,7 @@ class NodeConfiguration {
     }
 
     /** Thrown if the database password cannot be read. */
-    static final class PasswordFileException extends RuntimeException {
+    static final class PasswordFileException extends StartupException {
 
         private PasswordFileException(Path file, Exception cause) {
             super(

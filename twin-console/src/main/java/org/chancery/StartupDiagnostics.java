@@ -1,5 +1,6 @@
 package org.chancery;
 
+import org.chancery.engine.StartupException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -7,11 +8,7 @@ import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.security.OperatorToken;
-import org.chancery.engine.EngineConfig;
 import org.chancery.ledger.LedgerException;
-import org.chancery.twin.IngestConfig;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -34,20 +31,7 @@ public final class StartupDiagnostics {
             if (cause instanceof BindException setting) {
                 return Optional.of(invalidSettingMessage(setting));
             }
-            if (cause instanceof DataDirectory.InUseException
-                    || cause instanceof DataDirectory.UnusableException
-                    || cause instanceof DataDirectoryMode.MismatchException
-                    || cause instanceof AccountStore.InvalidFileException
-                    || cause instanceof DemoExposedException
-                    || cause instanceof CitySettingsStore.SimulationNotAllowedException
-                    || cause instanceof IngestConfig.InvalidSettingsException
-                    || cause instanceof InvalidPortException
-                    || cause instanceof NodeConfiguration.CalendarLoadException
-                    || cause instanceof NodeConfiguration.PasswordFileException
-                    || cause instanceof NodeConfiguration.DiskFullException
-                    || cause instanceof OperatorToken.InvalidFileException
-                    || cause instanceof EngineConfig.Database.UnusableException
-                    || cause instanceof LedgerException) {
+            if (cause instanceof StartupException || cause instanceof LedgerException) {
                 return Optional.of(cause.getMessage());
             }
         }
@@ -67,7 +51,7 @@ public final class StartupDiagnostics {
     }
 
     /** Thrown if other machines could reach the demo. */
-    static final class DemoExposedException extends RuntimeException {
+    static final class DemoExposedException extends StartupException {
 
         private DemoExposedException(String address) {
             super("The demo's passwords are public, so it serves this machine only; server.address is "
@@ -153,7 +137,7 @@ public final class StartupDiagnostics {
     }
 
     /** Thrown if the console cannot listen on the configured address and port. */
-    static final class InvalidPortException extends RuntimeException {
+    static final class InvalidPortException extends StartupException {
 
         private InvalidPortException(String message) {
             super(message + " Nothing was started or changed.");

@@ -14,6 +14,11 @@ import java.util.Set;
  */
 public record Actor(String personId, String organisation, Set<Role> roles, Set<String> groups) {
 
+
+    /** The applicant of every case opened ex officio. No account can assume this identity. */
+    public static final Actor TWIN = new Actor("twin", "city", Set.of(Role.CITY_OPERATOR), Set.of("city-worker"));
+
+
     /** A system-wide role. Responsibilities within a case come from groups, not from roles. */
     public enum Role {
         APPLICANT,

@@ -13,22 +13,22 @@ import org.chancery.ledger.Ledger;
 public interface Engine extends EngineServices, AutoCloseable {
 
     /** Rebuilds the state from the ledger and compares it with the live database row by row (I3). */
-    AuditReport audit(Actor actor);
+    public AuditReport audit(Actor actor);
 
     /** Returns the service that continuously compares this node's database with the ledger. */
-    IntegrityService integrity();
+    public IntegrityService integrity();
 
     /** Returns the ledger that this engine writes to. */
-    Ledger ledger();
+    public Ledger ledger();
 
     /**
      * Creates a conformance checker for a witness of this ledger. It reads public records and fetches the models they
      * reference by hash from this node, ignoring any content whose hash does not match.
      */
-    ConformanceChecker newConformanceChecker();
+    public ConformanceChecker newConformanceChecker();
 
     /** Returns whether writes are currently accepted and, if not, why. */
-    EngineAvailability availability();
+    public EngineAvailability availability();
 
     /**
      * Waits until this node has applied everything committed before the call, so that a client arriving from another
@@ -37,26 +37,26 @@ public interface Engine extends EngineServices, AutoCloseable {
      * @param timeout the maximum time to wait
      * @return whether the node has caught up
      */
-    boolean catchUp(Duration timeout);
+    public boolean catchUp(Duration timeout);
 
     /**
      * Registers a listener that is called after each state change becomes visible on this node. It runs on the
      * committing thread and must not block. Close the handle to unregister it.
      */
-    AutoCloseable onChange(Runnable listener);
+    public AutoCloseable onChange(Runnable listener);
 
     /** Returns the number of leaves in this node's ledger that have not yet been applied. */
-    long replayLag();
+    public long replayLag();
 
     /** Returns the pending work according to this node's database. */
-    NodeWorkload workload();
+    public NodeWorkload workload();
 
     /**
      * Registers a listener for each transaction that this node's commit gate commits or rejects. It runs on the
      * committing thread and must not block.
      */
-    void onCommit(Consumer<CommitTiming> listener);
+    public void onCommit(Consumer<CommitTiming> listener);
 
     @Override
-    void close();
+    public void close();
 }

@@ -225,7 +225,7 @@ public record EngineConfig(
         }
 
         /** Thrown if the configured database cannot be used. The message gives the operator the cause and the fix. */
-        final class UnusableException extends RuntimeException {
+        final class UnusableException extends StartupException {
 
             private UnusableException(String message) {
                 super(message);

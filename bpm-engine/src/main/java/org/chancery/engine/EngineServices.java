@@ -8,17 +8,17 @@ public interface EngineServices {
      *
      * @throws IllegalArgumentException if neither the core nor an installed module provides it
      */
-    <T> T service(Class<T> type);
+    public <T> T service(Class<T> type);
 
-    default ModelService models() {
+    public default ModelService models() {
         return service(ModelService.class);
     }
 
-    default CaseService cases() {
+    public default CaseService cases() {
         return service(CaseService.class);
     }
 
-    default UserTaskService tasks() {
+    public default UserTaskService tasks() {
         return service(UserTaskService.class);
     }
 
@@ -26,11 +26,11 @@ public interface EngineServices {
         return service(InboxService.class);
     }
 
-    default DocumentService documents() {
+    public default DocumentService documents() {
         return service(DocumentService.class);
     }
 
-    default SlaService sla() {
+    public default SlaService sla() {
         return service(SlaService.class);
     }
 

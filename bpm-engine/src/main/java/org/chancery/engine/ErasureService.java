@@ -23,19 +23,19 @@ public interface ErasureService {
      * Returns the subjects of the case's personal fields, plus the applicant if the case has documents, in no
      * particular order. Restricted to data officers.
      */
-    List<DataSubject> dataSubjects(Actor actor, @RouteByCase String caseNumber);
+    public List<DataSubject> dataSubjects(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Returns the holds that currently prevent erasing this person. An applicant's key is shared by all their cases, so
      * any of them may impose a hold.
      */
-    List<Hold> holds(Actor actor, String caseNumber, String personId);
+    public List<Hold> holds(Actor actor, String caseNumber, String personId);
 
     /**
      * Returns the readable documents and comments of the affected cases, and whether the erasure would make each
      * unreadable. Grouped by case, oldest first. Restricted to data officers; content is not disclosed.
      */
-    List<AffectedDocument> affectedDocuments(Actor actor, String caseNumber, String personId);
+    public List<AffectedDocument> affectedDocuments(Actor actor, String caseNumber, String personId);
 
     /**
      * Requests an erasure.
@@ -48,11 +48,11 @@ public interface ErasureService {
      *     list the {@code cases}
      */
     @Command("erasures.request")
-    String request(Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds);
+    public String request(Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds);
 
     /** Withdraws a request (as its requester) or declines it (as a data officer who is not the applicant). */
     @Command("erasures.decline")
-    void decline(Actor actor, String erasureId);
+    public void decline(Actor actor, String erasureId);
 
     /**
      * Confirms another user's request and executes it. Keys are resolved now and include those of entries removed from
@@ -64,16 +64,16 @@ public interface ErasureService {
      *     including a case submitted after the request
      */
     @Command(value = "erasures.confirm", onRetry = "get")
-    Erasure confirm(Actor actor, String erasureId);
+    public Erasure confirm(Actor actor, String erasureId);
 
     /**
      * Lists up to 500 erasures, undecided ones first, then newest first. Data officers see all of them; other users see
      * their own.
      */
-    List<Erasure> list(Actor actor);
+    public List<Erasure> list(Actor actor);
 
     /** @throws EngineException.NotFound unless the erasure is in the user's {@link #list} */
-    default Erasure get(Actor actor, String erasureId) {
+    public default Erasure get(Actor actor, String erasureId) {
         return list(actor).stream()
                 .filter(erasure -> erasure.id().equals(erasureId))
                 .findFirst()
@@ -87,13 +87,13 @@ public interface ErasureService {
      *
      * @throws EngineException.NotFound if the erasure has not been executed yet
      */
-    Receipt certificate(Actor actor, String erasureId);
+    public Receipt certificate(Actor actor, String erasureId);
 
     /**
      * The public legal basis of an erasure. See Art 47 of the Personal Information Protection Law of the PRC, and ADR
      * 0006.
      */
-    enum LegalBasis {
+    public enum LegalBasis {
         /** The person requests erasure and the purpose of processing has been fulfilled. */
         PERSON_REQUEST,
         /** The person withdrew their consent to processing. */
@@ -107,7 +107,7 @@ public interface ErasureService {
     }
 
     /** The state of an erasure. */
-    enum State {
+    public enum State {
         REQUESTED,
         DECLINED,
         /** Confirmed; the keys are about to be destroyed. */
@@ -127,7 +127,7 @@ public interface ErasureService {
      * @param fields the fields encrypted with that key. List entries show their distinguishing values, except numbers
      *     as long as telephone or identity numbers; all other values are hidden
      */
-    record DataSubject(String id, boolean applicant, boolean former, boolean erased, List<CaseService.Field> fields) {}
+    public record DataSubject(String id, boolean applicant, boolean former, boolean erased, List<CaseService.Field> fields) {}
 
     /**
      * A document or comment that an erasure may affect.
@@ -135,7 +135,7 @@ public interface ErasureService {
      * @param by person id
      * @param becomesUnreadable whether it would be unreadable after the erasure
      */
-    record AffectedDocument(
+    public record AffectedDocument(
             String caseNumber, Kind kind, String by, String organisation, Instant at, boolean becomesUnreadable) {
 
         /** The type of the item. */
@@ -146,7 +146,7 @@ public interface ErasureService {
     }
 
     /** The reason data must be retained. */
-    enum HoldKind {
+    public enum HoldKind {
         /** The case is running. */
         OPEN_CASE,
         /** The model's {@code retentionDays} have not elapsed since the case ended. */
@@ -154,10 +154,10 @@ public interface ErasureService {
     }
 
     /** @param until when the hold ends; empty if not yet known */
-    record Hold(HoldKind kind, String caseNumber, Optional<Instant> until) {}
+    public record Hold(HoldKind kind, String caseNumber, Optional<Instant> until) {}
 
     /** The progress of an erasure of any kind. */
-    sealed interface Progress permits Erasure, HouseholdService.Erasure {
+    public interface Progress {
 
         String id();
 
@@ -191,7 +191,7 @@ public interface ErasureService {
      * @param keys all keys that it erases; empty until confirmed
      * @param overriddenHolds the kinds of hold that it overrides
      */
-    record Erasure(
+    public record Erasure(
             String id,
             String caseNumber,
             String person,

@@ -7,11 +7,11 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 public interface ModelCheckService {
 
     /** Validates the files. Read-only; requires read access to {@link DraftService}. */
-    Result check(Actor actor, ModelFiles files);
+    public Result check(Actor actor, ModelFiles files);
 
     /**
      * @param errors findings that block deployment
      * @param warnings findings that need review but do not block deployment
      */
-    record Result(List<Finding> errors, List<Finding> warnings) {}
+    public record Result(List<Finding> errors, List<Finding> warnings) {}
 }

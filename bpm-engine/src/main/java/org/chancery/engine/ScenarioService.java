@@ -21,10 +21,10 @@ public interface ScenarioService {
     /**
      * Warms up a sandbox for these files, which takes seconds the first time. Does nothing while a scenario is running.
      */
-    void prepare(Actor actor, ModelFiles files);
+    public void prepare(Actor actor, ModelFiles files);
 
     /** Runs every {@code .scenario} file against the other files. */
-    default Report run(Actor actor, ModelFiles files) {
+    public default Report run(Actor actor, ModelFiles files) {
         return run(actor, files, files.filterBySuffix(ModelFiles.SCENARIO).keySet(), (result, remaining) -> true);
     }
 
@@ -34,13 +34,13 @@ public interface ScenarioService {
      * @param shouldContinue called on the caller's thread with each result and the number remaining; returning false
      *     stops the run
      */
-    Report run(Actor actor, ModelFiles files, Set<String> selected, BiPredicate<Result, Integer> shouldContinue);
+    public Report run(Actor actor, ModelFiles files, Set<String> selected, BiPredicate<Result, Integer> shouldContinue);
 
     /** Returns the names of the {@code .scenario} files that only define the default application for others. */
-    Set<String> sharedFiles(ModelFiles files);
+    public Set<String> sharedFiles(ModelFiles files);
 
     /** Runs a scenario text, which may be empty, and returns the resulting state and available actions. */
-    Playback play(Actor actor, ModelFiles files, String text);
+    public Playback play(Actor actor, ModelFiles files, String text);
 
     /**
      * Runs a scenario text plus one more move. The returned text includes the move, with its results as expectations.
@@ -48,19 +48,19 @@ public interface ScenarioService {
      * @param languageTag language of the added sentences: {@code en}, otherwise Chinese
      * @throws EngineException.InvalidInput if the move's values are invalid for its form
      */
-    Playback record(Actor actor, ModelFiles files, String text, Move move, String languageTag);
+    public Playback record(Actor actor, ModelFiles files, String text, Move move, String languageTag);
 
     /** Returns all sentence patterns of the scenario language. */
-    Phrases phrases(String languageTag);
+    public Phrases phrases(String languageTag);
 
     /** Sentence patterns with placeholders in angle brackets. */
-    record Phrases(List<String> actions, List<String> expectations) {}
+    public record Phrases(List<String> actions, List<String> expectations) {}
 
     /**
      * @param results sorted by file name
      * @param reachable all parts of the models that can be covered
      */
-    record Report(List<Result> results, Coverage reachable) {
+    public record Report(List<Result> results, Coverage reachable) {
 
         /** Creates a report without coverage. */
         public Report(List<Result> results) {
@@ -76,7 +76,7 @@ public interface ScenarioService {
     }
 
     /** @param millis the running time, excluding sandbox start-up */
-    record Result(String file, Optional<Failure> failure, Coverage reached, long millis) {
+    public record Result(String file, Optional<Failure> failure, Coverage reached, long millis) {
 
         public boolean passed() {
             return failure.isEmpty();
@@ -90,15 +90,15 @@ public interface ScenarioService {
      * @param text the text of that line
      * @param reasons the first describes the failure; any others explain it
      */
-    record Failure(int line, String text, List<Reason> reasons) {}
+    public record Failure(int line, String text, List<Reason> reasons) {}
 
     /**
      * @param subject a field, or a file and element; may be empty
      * @param code the message bundle key
      */
-    record Reason(String subject, String code, Map<String, Object> details) {}
+    public record Reason(String subject, String code, Map<String, Object> details) {}
 
-    record Coverage(Set<Part> parts) {
+    public record Coverage(Set<Part> parts) {
 
         public static final Coverage NONE = new Coverage(Set.of());
 
@@ -123,7 +123,7 @@ public interface ScenarioService {
     }
 
     /** A part of a model that a case can reach. */
-    record Part(String file, Kind kind, String id) {
+    public record Part(String file, Kind kind, String id) {
         public enum Kind {
             ELEMENT,
             FLOW,
@@ -138,7 +138,7 @@ public interface ScenarioService {
      * @param position the position of its case; empty before a case is submitted or after a failure
      * @param nextTimer the first minute by which a timer will have fired
      */
-    record Playback(
+    public record Playback(
             String text,
             Optional<Failure> failure,
             Instant now,
@@ -151,7 +151,7 @@ public interface ScenarioService {
      * @param tokens ids of the active elements
      * @param passed ids of the elements and flows reached
      */
-    record Position(CaseService.Summary summary, String diagram, List<String> tokens, List<String> passed) {}
+    public record Position(CaseService.Summary summary, String diagram, List<String> tokens, List<String> passed) {}
 
     /**
      * An action that can be performed next.
@@ -162,7 +162,7 @@ public interface ScenarioService {
      * @param form form-js schema
      * @param values the form's initial values
      */
-    record AvailableAction(
+    public record AvailableAction(
             Kind kind, String group, String target, String name, String form, Map<String, Object> values) {
         public enum Kind {
             APPLICATION,
@@ -172,7 +172,7 @@ public interface ScenarioService {
         }
     }
 
-    sealed interface Move {
+    public sealed interface Move {
 
         /** @param values as submitted by the action's form */
         record Perform(AvailableAction action, Map<String, Object> values) implements Move {}

@@ -12,10 +12,10 @@ import java.util.Set;
 @FunctionalInterface
 public interface ServiceTaskHandler {
 
-    void run(Context context);
+    public void run(Context context);
 
     /** Returns the effects that model validation may rely on. By default, a handler declares none. */
-    default Effects effects() {
+    public default Effects effects() {
         return Effects.settingStatus();
     }
 
@@ -23,7 +23,7 @@ public interface ServiceTaskHandler {
      * @param startsClock whether the case has promised and statutory deadlines afterwards
      * @param statuses the handler always sets one of these; empty if it may set none
      */
-    record Effects(boolean startsClock, Set<CaseService.Status> statuses) {
+    public record Effects(boolean startsClock, Set<CaseService.Status> statuses) {
 
         public static final Effects CLOCK = new Effects(true, Set.of());
 
@@ -52,7 +52,7 @@ public interface ServiceTaskHandler {
     }
 
     /** A handler's view of the case. */
-    interface Context {
+    public interface Context {
 
         String caseNumber();
 

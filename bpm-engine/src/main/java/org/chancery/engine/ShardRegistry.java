@@ -14,13 +14,13 @@ import java.util.Set;
 public interface ShardRegistry {
 
     /** The initial shard. It serves every jurisdiction not assigned to another. */
-    String MAIN = "main";
+    public String MAIN = "main";
 
     /** Valid names for additional shards, e.g. {@code east}. A shard's case numbers end with its name. */
-    String NAME_PATTERN = "[a-z][a-z0-9]{0,15}";
+    public String NAME_PATTERN = "[a-z][a-z0-9]{0,15}";
 
     /** Valid jurisdictions: a full code, or a prefix that matches all codes starting with it. */
-    String JURISDICTION_PATTERN = "[A-Za-z0-9-]{1,32}";
+    public String JURISDICTION_PATTERN = "[A-Za-z0-9-]{1,32}";
 
     /**
      * The state of a shard on this node.
@@ -29,7 +29,7 @@ public interface ShardRegistry {
      * @param engine the shard's own engine, which callers must not close; empty until it has started
      * @param startupError for operators: the reason the last start failed; starts are retried indefinitely
      */
-    record Shard(String name, List<String> jurisdictions, Optional<Engine> engine, Optional<String> startupError) {
+    public record Shard(String name, List<String> jurisdictions, Optional<Engine> engine, Optional<String> startupError) {
 
         public Shard {
             jurisdictions = List.copyOf(jurisdictions);
@@ -37,10 +37,10 @@ public interface ShardRegistry {
     }
 
     /** Returns the shards known to this node: the main shard, then the others by name. Never blocks. */
-    List<Shard> all();
+    public List<Shard> all();
 
     /** Returns the main engine, followed by the running engines whose database is available. */
-    default List<Engine> engines() {
+    public default List<Engine> engines() {
         return all().stream()
                 .flatMap(shard -> shard
                         .engine()
@@ -57,10 +57,10 @@ public interface ShardRegistry {
      * @throws EngineException.NotFound if there is no such shard
      * @throws EngineException.NotCurrent if it is not running on this node
      */
-    Engine engine(String name);
+    public Engine engine(String name);
 
     /** Returns the name of the shard that a case number belongs to, whether or not the case exists. */
-    String shardOf(String caseNumber);
+    public String shardOf(String caseNumber);
 
     /**
      * Adds a shard permanently, without downtime; every node starts it within seconds. New applications for these
@@ -73,5 +73,5 @@ public interface ShardRegistry {
      * @throws EngineException.InvalidInput if {@code name} or {@code jurisdictions} is invalid; the problem identifies
      *     the field
      */
-    void add(Actor administrator, String name, Set<String> jurisdictions);
+    public void add(Actor administrator, String name, Set<String> jurisdictions);
 }

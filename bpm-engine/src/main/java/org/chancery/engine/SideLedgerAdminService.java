@@ -6,7 +6,7 @@ package org.chancery.engine;
  */
 public interface SideLedgerAdminService {
 
-    /** The city twin's journal. It is the only side ledger that {@link CityServices#TWIN} may add itself. */
+    /** The city twin's journal. It is the only side ledger that {@link Actor#TWIN} may add itself. */
     String READINGS = "readings";
 
     /**

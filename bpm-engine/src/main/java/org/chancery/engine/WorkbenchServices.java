@@ -13,8 +13,7 @@ public record WorkbenchServices(
         ModelDiffService diffs,
         ScenarioService scenarios,
         BacktestService backtests,
-        ReleaseService releases,
-        ProcessMiningService processMining) {
+        ReleaseService releases) {
 
     public static WorkbenchServices of(EngineServices engine) {
         return new WorkbenchServices(
@@ -23,8 +22,7 @@ public record WorkbenchServices(
                 engine.service(ModelDiffService.class),
                 engine.service(ScenarioService.class),
                 engine.service(BacktestService.class),
-                engine.service(ReleaseService.class),
-                engine.service(ProcessMiningService.class));
+                engine.service(ReleaseService.class));
     }
 
     /**

@@ -43,7 +43,7 @@ class ClusterReconfigurationIT extends ThreeNodeFixture {
     private volatile int applicantNode;
 
     @Override
-    void start(int node) {
+    protected void start(int node) {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
         EngineConfig config = new EngineConfig(
                         "engine-" + node,

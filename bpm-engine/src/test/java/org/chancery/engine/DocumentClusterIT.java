@@ -26,7 +26,7 @@ class DocumentClusterIT extends ThreeNodeFixture {
     private static final RetryingClient RETRY = new RetryingClient(TIMEOUT);
 
     @Override
-    void start(int node) {
+    protected void start(int node) {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
         EngineConfig config = new EngineConfig(
                 "engine-" + node,

@@ -57,7 +57,7 @@ class EngineArchitectureTest {
                     "org.chancery.rules..",
                     "org.chancery.processes..",
                     "org.chancery.trust..",
-                    "org.chancery.twin..",
+                    "org.chancery.features..",
                     "org.chancery.console..",
                     "org.springframework..",
                     "com.vaadin..");

@@ -94,7 +94,7 @@ class JobFailoverIT extends ThreeNodeFixture {
     private final Actor waiting = PermitFixture.newApplicant();
 
     @Override
-    void start(int node) {
+    protected void start(int node) {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
         ServiceBundle bundle = new ServiceBundle(
                 "later",

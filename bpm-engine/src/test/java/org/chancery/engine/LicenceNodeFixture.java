@@ -25,28 +25,28 @@ import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.proof.NodeSigningKey;
 
 /** A complete node whose in-memory ledger and keys outlive it. Each start is a restart in the same directory. */
-final class LicenceNodeFixture {
+public final class LicenceNodeFixture {
 
     /** Far longer than normally needed, because the machine may be under load. */
     static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    final InMemoryLedger ledger;
-    final InMemorySubjectKeyStore keys;
+    public final InMemoryLedger ledger;
+    public final InMemorySubjectKeyStore keys;
     private final Path directory;
     private final EngineConfig.Database databaseConfig;
     private TimerSettings timers = TimerSettings.DEFAULT;
 
     /** Uses the database product selected for this test run. */
-    LicenceNodeFixture(Path directory) {
+    public LicenceNodeFixture(Path directory) {
         this(directory, DatabaseFixture.in(directory));
     }
 
-    LicenceNodeFixture(Path directory, EngineConfig.Database databaseConfig) {
+    public LicenceNodeFixture(Path directory, EngineConfig.Database databaseConfig) {
         this(directory, databaseConfig, new InMemoryLedger(), new InMemorySubjectKeyStore());
     }
 
     /** The same node on another database. */
-    LicenceNodeFixture(LicenceNodeFixture node, EngineConfig.Database databaseConfig) {
+    public LicenceNodeFixture(LicenceNodeFixture node, EngineConfig.Database databaseConfig) {
         this(node.directory, databaseConfig, node.ledger, node.keys);
     }
 
@@ -64,7 +64,7 @@ final class LicenceNodeFixture {
         return this;
     }
 
-    EngineConfig.Database databaseConfig() {
+    public EngineConfig.Database databaseConfig() {
         return databaseConfig;
     }
 
@@ -74,7 +74,7 @@ final class LicenceNodeFixture {
     }
 
     /** Deletes all database content. The node must be stopped. */
-    void loseDatabase() throws IOException, SQLException {
+    public void loseDatabase() throws IOException, SQLException {
         if (databaseConfig instanceof EngineConfig.Database.H2) {
             Files.delete(databaseFile());
             return;
@@ -86,16 +86,16 @@ final class LicenceNodeFixture {
         }
     }
 
-    Engine start() {
+    public Engine start() {
         return start(keys, LicenceBundles.bundle());
     }
 
-    Engine start(SubjectKeyStore subjectKeys, ServiceBundle service) {
+    public Engine start(SubjectKeyStore subjectKeys, ServiceBundle service) {
         return EngineNode.start(config(service), ledger, subjectKeys);
     }
 
     /** Starts a node that signs its records with this key. */
-    Engine start(NodeSigningKey key) {
+    public Engine start(NodeSigningKey key) {
         return EngineNode.start(config(LicenceBundles.bundle()).withRecordKey(key), ledger, keys);
     }
 
@@ -105,7 +105,7 @@ final class LicenceNodeFixture {
                 .withTimers(timers);
     }
 
-    static String submit(Engine engine, String key) {
+    public static String submit(Engine engine, String key) {
         return engine.cases().start(FOUNDER, "licence", LicenceBundles.application(), key);
     }
 
@@ -121,7 +121,7 @@ final class LicenceNodeFixture {
      * Asserts that the audit finds no difference. Repeats until it covers the whole ledger, since a leaf reaches the
      * log before the database.
      */
-    static void assertMatchesLedger(Engine engine) {
+    public static void assertMatchesLedger(Engine engine) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         AuditReport report;
         do {
@@ -136,7 +136,7 @@ final class LicenceNodeFixture {
         awaitCondition(expected.toString(), () -> engine.availability() == expected);
     }
 
-    static void awaitCondition(String description, BooleanSupplier condition) throws InterruptedException {
+    public static void awaitCondition(String description, BooleanSupplier condition) throws InterruptedException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime())

@@ -27,7 +27,7 @@ class ReleaseClusterIT extends ThreeNodeFixture {
     private final StatisticsModels.ManualClock clock = new StatisticsModels.ManualClock();
 
     @Override
-    void start(int node) {
+    protected void start(int node) {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
         EngineConfig config = ReleaseWorkflowFixture.config(
                 "engine-" + node, directory(node), clock, ReleaseWorkflowFixture.files("permit"));

@@ -21,7 +21,7 @@ import org.operaton.bpm.engine.HistoryService;
  */
 public final class RelocationServiceFixture {
 
-    static final String BPMN = """
+    public static final String BPMN = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
               xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
               <message id="leftMessage" name="left"/>
@@ -71,7 +71,7 @@ public final class RelocationServiceFixture {
 
     private RelocationServiceFixture() {}
 
-    static Map<String, byte[]> files(String bpmn) {
+    public static Map<String, byte[]> files(String bpmn) {
         return UngatedEngineFixture.files("moving.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
     }
 
@@ -112,7 +112,7 @@ public final class RelocationServiceFixture {
         RETRY.complete(engine.tasks(), AMR_LI, task(engine, number), Map.of("verdict", verdict));
     }
 
-    static List<CaseService.Step> steps(Engine engine, String number, String transition) {
+    public static List<CaseService.Step> steps(Engine engine, String number, String transition) {
         return engine.cases().auditTrail(AUDITOR, number).stream()
                 .filter(step -> step.transition().equals(transition))
                 .toList();

@@ -32,7 +32,7 @@ class SelfHealingIT extends ThreeNodeFixture {
     private static final Duration STABLE_PERIOD = Duration.ofMillis(1_500);
 
     @Override
-    void start(int node) {
+    protected void start(int node) {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
         Path dataDirectory = directory(node).resolve("engine");
         Engine engine = EngineNode.start(

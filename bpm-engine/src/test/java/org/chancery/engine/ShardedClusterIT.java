@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class ShardedClusterIT extends ThreeNodeFixture {
 
     @Override
-    void start(int node) {
+    protected void start(int node) {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
         EngineConfig config = RelocationServiceFixture.config(
                         "engine-" + node, directory(node).resolve("engine"), context -> {})

@@ -3,14 +3,11 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
 import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
 import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
 import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
-import static org.chancery.engine.cases.UngatedEngineFixture.OFFICER;
-import static org.chancery.engine.cases.UngatedEngineFixture.SECOND_OFFICER;
 import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
 
 import java.time.Clock;
@@ -20,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -51,7 +47,7 @@ class StandbyIT extends ThreeNodeFixture {
     private final Map<Integer, AtomicLong> free = new ConcurrentHashMap<>();
 
     @Override
-    void start(int node) {
+    protected void start(int node) {
         AtomicLong left = free.computeIfAbsent(node, number -> new AtomicLong(2 * MIN_FREE_BYTES));
         LedgerNode ledgerNode =
                 LedgerNode.start(config(node).withDiskSpace(DiskSpace.measuredBy(left::get, MIN_FREE_BYTES)));
@@ -87,40 +83,6 @@ class StandbyIT extends ThreeNodeFixture {
                 .id();
     }
 
-    private void assertHouseholdErasureViaStandbys(Engine here, Engine there, String device) throws Exception {
-        HouseholdService leading = nodes.get(leader()).engine().service(HouseholdService.class);
-        HouseholdService first = here.service(HouseholdService.class);
-        HouseholdService second = there.service(HouseholdService.class);
-        assertThat(first.findKey(CityServices.TWIN, device, 1)).isEmpty();
-        byte[] key = leading.currentKeys(CityServices.TWIN, Set.of(device))
-                .get(device)
-                .secret();
-        assertThat(second.findKey(CityServices.TWIN, device, 1))
-                .as("a standby has a key that was made just now")
-                .hasValue(key);
-        await(
-                "also one that missed it before",
-                () -> first.findKey(CityServices.TWIN, device, 1).isPresent());
-
-        first.moveIn(ADMIN, device, 1);
-        String id = first.requestErasure(OFFICER, device, 1, ErasureService.LegalBasis.PERSON_REQUEST);
-        second.confirmErasure(SECOND_OFFICER, id);
-
-        await(
-                "it is carried out on every voter",
-                () -> second.findErasure(OFFICER, id)
-                        .filter(erasure -> erasure.purged().size() == nodes.size())
-                        .isPresent());
-        assertThat(List.of(leading, first, second))
-                .allSatisfy(node ->
-                        assertThat(node.findKey(CityServices.TWIN, device, 1)).isEmpty());
-        assertThat(leading.currentKeys(CityServices.TWIN, Set.of(device))
-                        .get(device)
-                        .tenancy())
-                .isEqualTo(2);
-        assertThat(second.certificate(OFFICER, id).text()).contains("tenancy-erased", device);
-    }
-
     @Test
     @Tag(Suite.CLUSTER)
     void peopleWorkAtStandbysAsAtTheLeader() throws Exception {
@@ -142,13 +104,7 @@ class StandbyIT extends ThreeNodeFixture {
         assertThat(here.cases().start(FOUNDER, "licence", LicenceBundles.application(), "a"))
                 .isEqualTo(number);
 
-        Map<String, String> keys = here.service(DeviceService.class).issueKeys(ADMIN, List.of("lamp"), "");
-        assertThat(nodes.get(leader()).engine().service(DeviceService.class).credentials(CityServices.TWIN, 0))
-                .as("the leader has the key that a standby has shown")
-                .singleElement()
-                .satisfies(lamp -> assertThat(lamp.key()).contains(keys.get("lamp")));
-        assertHouseholdErasureViaStandbys(here, there, "lamp");
-
+        
         await(
                 "the other standby has it",
                 () -> there.tasks().inbox(AMR_LI).stream()

@@ -12,9 +12,9 @@ import org.chancery.engine.cases.UngatedEngineFixture;
  * Two services for statistics tests. A permit is promised in ten hours, checked within one and taxed within ten; a
  * parallel inspection is cancelled when the case ends. A dispatch waits for a job that never runs.
  */
-final class StatisticsModels {
+public final class StatisticsModels {
 
-    static final String BPMN = """
+    public static final String BPMN = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
               xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
               <process id="permit" name="Permit" isExecutable="true">
@@ -52,7 +52,7 @@ final class StatisticsModels {
 
     private StatisticsModels() {}
 
-    static ServiceBundle bundle() {
+    public static ServiceBundle bundle() {
         ServiceTaskHandler promise = context -> {
             Instant promised = context.now().plus(Duration.ofHours(10));
             context.setDeadlines(promised, promised.plus(Duration.ofDays(3)));
@@ -60,18 +60,18 @@ final class StatisticsModels {
         return new ServiceBundle("permits", files(BPMN), Map.of("promise", promise));
     }
 
-    static Map<String, byte[]> files(String bpmn) {
+    public static Map<String, byte[]> files(String bpmn) {
         return UngatedEngineFixture.files("permits.bpmn", bpmn, "apply.form", """
                 {"id":"apply","components":[{"type":"textfield","key":"district","properties":{"privacy":"public"}}]}""", "decide.form", """
                 {"id":"decide","components":[{"type":"textfield","key":"verdict","properties":{"privacy":"public"}}]}""");
     }
 
     /** A clock that only moves when advanced. */
-    static final class ManualClock extends Clock {
+    public static final class ManualClock extends Clock {
 
         private volatile Instant now = Instant.parse("2026-09-18T01:00:00Z");
 
-        void advance(Duration time) {
+        public void advance(Duration time) {
             now = now.plus(time);
         }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts a new in-process cluster for each test: one leader and two standbys that have caught up. */
-abstract class ThreeNodeFixture {
+public abstract class ThreeNodeFixture {
 
     static final Duration TIMEOUT = Duration.ofSeconds(90);
 
@@ -39,9 +39,9 @@ abstract class ThreeNodeFixture {
     Path temp;
 
     /** The running nodes by number. A node removed from this map is not stopped after the test. */
-    final Map<Integer, Node> nodes = new ConcurrentSkipListMap<>();
+    public final Map<Integer, Node> nodes = new ConcurrentSkipListMap<>();
 
-    record Node(LedgerNode ledgerNode, Engine engine) {
+    public record Node(LedgerNode ledgerNode, Engine engine) {
         void stop() {
             try (ledgerNode) {
                 engine.close();
@@ -57,10 +57,10 @@ abstract class ThreeNodeFixture {
     }
 
     /** Starts a node in its {@link #directory} and adds it to {@link #nodes}. */
-    abstract void start(int node);
+    protected abstract void start(int node);
 
     @BeforeEach
-    void createCluster() throws InterruptedException {
+    public void createCluster() throws InterruptedException {
         List<ClusterSetup.NodeSpec> seats = Stream.of(1, 2, 3)
                 .map(node -> new ClusterSetup.NodeSpec(directory(node), "127.0.0.1", PortAllocator.next()))
                 .toList();
@@ -77,23 +77,23 @@ abstract class ThreeNodeFixture {
     }
 
     @AfterEach
-    void stop() {
+    public void stop() {
         nodes.values().forEach(Node::stop);
     }
 
-    Path directory(int node) {
+    public Path directory(int node) {
         return temp.resolve("node-" + node);
     }
 
-    LedgerNodeConfig config(int node) {
+    public LedgerNodeConfig config(int node) {
         return new LedgerNodeConfig(ORIGIN, directory(node), List.of(), Duration.ofSeconds(4), 0);
     }
 
-    int leader() throws InterruptedException {
+    public int leader() throws InterruptedException {
         return awaitNodesWith(EngineAvailability.OPEN, 1).getFirst();
     }
 
-    List<Engine> standbys() throws InterruptedException {
+    public List<Engine> standbys() throws InterruptedException {
         return awaitNodesWith(EngineAvailability.STANDBY, nodes.size() - 1).stream()
                 .map(node -> nodes.get(node).engine())
                 .toList();
@@ -120,7 +120,7 @@ abstract class ThreeNodeFixture {
                 .forEach(node -> assertThat(node.engine().catchUp(TIMEOUT)).isTrue());
     }
 
-    void assertNodesConsistent() throws InterruptedException {
+    public void assertNodesConsistent() throws InterruptedException {
         awaitEqual("heads", engine -> engine.ledger().head());
         catchUp();
         for (Node node : nodes.values()) {
@@ -157,7 +157,7 @@ abstract class ThreeNodeFixture {
                         == 1);
     }
 
-    static void await(String what, BooleanSupplier condition) throws InterruptedException {
+    public static void await(String what, BooleanSupplier condition) throws InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as(what).isLessThan(end);

@@ -1,12 +1,13 @@
 package org.chancery.processes;
 
+import java.util.List;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.rules.LegalClock;
 
-/** Supplies a public service that ships with a feature. The application deploys the service of every such bean. */
+/** Supplies the public services that ship with a feature. The application deploys those of every such bean. */
 @FunctionalInterface
 public interface ServiceBundleProvider {
 
     /** @param clock computes deadlines with the office's calendar and time zone */
-    ServiceBundle bundle(LegalClock clock);
+    List<ServiceBundle> bundles(LegalClock clock);
 }

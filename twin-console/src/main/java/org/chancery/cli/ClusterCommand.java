@@ -96,7 +96,7 @@ final class ClusterCommand extends ServerCommand {
             bootstrap();
         }
         requireCompleteCluster();
-        List<String> runOptions = city ? List.of("--profile", profile, "--city") : List.of("--profile", profile);
+        List<String> runOptions = withCity() ? List.of("--profile", profile, "--city") : List.of("--profile", profile);
         List<NodeProcess> processes = new ArrayList<>();
         for (int i = 1; i <= nodes; i++) {
             processes.add(new NodeProcess("node-" + i, nodeDirectory(i), port + i, runOptions, out));

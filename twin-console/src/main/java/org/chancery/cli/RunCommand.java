@@ -27,7 +27,7 @@ final class RunCommand extends ServerCommand {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("server.port", String.valueOf(port));
         settings.put("spring.profiles.active", profile);
-        if (city) {
+        if (withCity()) {
             settings.put("chancery.city.enabled", "true");
             settings.put("chancery.city.simulated", "true");
         }

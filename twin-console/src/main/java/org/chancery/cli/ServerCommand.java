@@ -1,5 +1,6 @@
 package org.chancery.cli;
 
+import org.chancery.engine.EngineModules;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Option;
 
@@ -20,10 +21,18 @@ abstract class ServerCommand implements Callable<Integer> {
     String profile;
 
     @Option(names = "--city", description = "Add the twin of a simulated city. The data directory keeps this choice.")
-    boolean city;
+    private boolean city;
 
     ServerCommand(CliTerminal terminal) {
         String active = terminal.environment().getOrDefault("SPRING_PROFILES_ACTIVE", "");
         profile = active.isEmpty() ? "demo" : active;
     }
+
+
+boolean withCity() {
+if (city && !EngineModules.isInstalled("city")) {
+throw new CommandFailedException("This installation has no city module. Nothing was started; leave out --city.");
+}
+return city;
+}
 }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 public final class BrowserRetry {
 
     /** Timeout for anything to appear, allowing for a slow machine that runs the node, browser and build. */
-    static final double TIMEOUT_MILLIS = 60_000;
+    public static final double TIMEOUT_MILLIS = 60_000;
 
     private static final Pattern RETRYABLE =
             Pattern.compile("未记录：|缺席的节点后重试|尚不能确定是否已记录|Not recorded:|not yet known whether");
@@ -22,7 +22,7 @@ public final class BrowserRetry {
     private BrowserRetry() {}
 
     /** Performs the action, retrying until the result appears. */
-    static void until(Page page, Runnable action, Locator result) {
+    public static void until(Page page, Runnable action, Locator result) {
         markErrorsRead(page);
         action.run();
         awaitOrRetry(page, action, result);

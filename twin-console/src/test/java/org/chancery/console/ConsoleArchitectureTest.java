@@ -33,7 +33,7 @@ class ConsoleArchitectureTest {
             .dependOnClassesThat(resideInAnyPackage(
                             "org.chancery.engine.*..",
                             "org.chancery.ledger.*..",
-                            "org.chancery.twin.*..",
+                            
                             "org.chancery.processes..")
                     .and(resideOutsideOfPackage("org.chancery.ledger.proof")));
 

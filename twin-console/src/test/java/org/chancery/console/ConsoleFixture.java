@@ -35,7 +35,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 public final class ConsoleFixture implements AutoCloseable {
 
-    static final String PASSWORD = "chancery-demo";
+    public static final String PASSWORD = "chancery-demo";
 
     private static final Pattern CSRF_TOKEN = Pattern.compile("name=\"_csrf\" content=\"([^\"]+)\"");
 
@@ -74,14 +74,14 @@ public final class ConsoleFixture implements AutoCloseable {
     }
 
     /** @param configuration a class whose beans override the application's beans of the same name */
-    static ConsoleFixture with(Class<?> configuration, Path data) {
+    public static ConsoleFixture with(Class<?> configuration, Path data) {
         return new ConsoleFixture(withOverrides(configuration), data, true);
     }
 
-    /** Also enables the city twin, with no devices reporting. */
-    static ConsoleFixture withCity(Class<?> configuration, Path data) {
+    
+    public static ConsoleFixture with(Class<?> configuration, Path data, Map<String, Object> settings) {
         SpringApplication application = withOverrides(configuration);
-        application.setDefaultProperties(Map.of("chancery.city.enabled", "true"));
+        application.setDefaultProperties(settings);
         return new ConsoleFixture(application, data, true);
     }
 
@@ -102,7 +102,7 @@ public final class ConsoleFixture implements AutoCloseable {
     }
 
     /** Returns the base URL, with a trailing slash. */
-    String address() {
+    public String address() {
         return address;
     }
 
@@ -135,7 +135,7 @@ public final class ConsoleFixture implements AutoCloseable {
      * Waits until the node is writable. Subject keys have their own Raft group, which may elect a leader seconds after
      * the ledger's; the node reports OPEN during the first second of that gap.
      */
-    static void awaitWritable(Engine engine) {
+    public static void awaitWritable(Engine engine) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (!engine.ledger().status().subjectKeyQuorum() || engine.availability() != EngineAvailability.OPEN) {
             if (System.nanoTime() > end) {
@@ -176,7 +176,7 @@ public final class ConsoleFixture implements AutoCloseable {
     }
 
     /** Closes all pages, which would otherwise keep listening for updates. */
-    void closePages() {
+    public void closePages() {
         browser.close();
     }
 
@@ -208,7 +208,7 @@ public final class ConsoleFixture implements AutoCloseable {
     }
 
     /** Signs in through the form. */
-    static Page signIn(Page page, String name) {
+    public static Page signIn(Page page, String name) {
         page.navigate("login");
         page.locator("input[name=username]").fill(name);
         page.locator("input[name=password]").fill(PASSWORD);

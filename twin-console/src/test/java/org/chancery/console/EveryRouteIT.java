@@ -1,18 +1,9 @@
 package org.chancery.console;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.chancery.console.RouteCheck.ANONYMOUS;
 
-import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.ColorScheme;
-import com.microsoft.playwright.options.Cookie;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.vaadin.flow.router.Route;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -22,23 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Checks every route with sample data, in both languages, using {@link ScreenChecker} and {@link HtmlCodeSniffer}.
- * Select routes with {@code -Dchancery.routes=city,devices}.
- */
+/** Checks every route of the console with sample data. */
 @Requires({Tool.CHROMIUM, Tool.NODE})
 @Tag(Suite.ACCESSIBILITY)
 class EveryRouteIT {
-
-    private static final String ANONYMOUS = "";
     private static final String ROW = ".rows tbody tr";
     private static final String DIAGRAM = ".djs-element";
-
-    /**
-     * @param urlSuffix the part of the URL after the route
-     * @param content a selector that must be visible, since an empty screen violates few rules
-     */
-    private record RouteCheck(String person, String route, String urlSuffix, String content) {}
 
     private static ConsoleFixture console;
     private static List<RouteCheck> checks;
@@ -50,11 +30,7 @@ class EveryRouteIT {
         checks = List.of(
                 new RouteCheck(ANONYMOUS, "login", "", ".demo"),
                 new RouteCheck(ANONYMOUS, "verify", "", ".drop"),
-                new RouteCheck(
-                        ANONYMOUS,
-                        "city/effects",
-                        "",
-                        ".effects .empty"), // the city is disabled here; see CityDashboardIT
+                
                 new RouteCheck("founder", "apply", "", ".services a"),
                 new RouteCheck("founder", "apply/form", "/est", "chancery-form form"),
                 new RouteCheck("founder", "applied", "/" + sample.examined, ".confirmation"),
@@ -68,8 +44,6 @@ class EveryRouteIT {
                 new RouteCheck("supervisor", "cases", "", ROW),
                 new RouteCheck("supervisor", "deadlines", "?list=late", ROW),
                 new RouteCheck("supervisor", "substitutions", "", ROW),
-                new RouteCheck("operator", "figures", "", "#closed .tile-amount"),
-                new RouteCheck("operator", "heatmap", "?service=est", "[data-container-id] .heat-note"),
                 new RouteCheck("operator", "incidents", "", ".stuck-count"),
                 new RouteCheck("operator", "batches", "", ROW),
                 new RouteCheck("operator", "intervene", "?case=" + sample.examined, ROW),
@@ -84,7 +58,6 @@ class EveryRouteIT {
                 new RouteCheck("analyst", "workbench/approval", sample.draft, "[data-of=scenarios][data-verdict=GOOD]"),
                 new RouteCheck("analyst", "workbench/timeline", sample.draft, ROW),
                 new RouteCheck("analyst", "workbench/compare", "?before=est:1&after=est:2", ".change-list"),
-                new RouteCheck("analyst", "insights", "?service=est", "#variants tbody tr, .empty"),
                 new RouteCheck("analyst", "in-force", "?service=est", "#in-force-proof"),
                 new RouteCheck("officer", "erasures", "", ROW),
                 new RouteCheck("admin", "models", "", ROW),
@@ -93,8 +66,6 @@ class EveryRouteIT {
                 new RouteCheck("admin", "audit", "", ".screen > .primary"),
                 new RouteCheck("admin", "sign-ins", "", ROW),
                 new RouteCheck("admin", "nodes", "", ".rows, .empty"), // ClusterIT covers this screen with data
-                new RouteCheck("admin", "city", "", ".screen .empty"),
-                new RouteCheck("admin", "devices", "", ".devices .notice"),
                 new RouteCheck("admin", "shards", "", ROW));
     }
 
@@ -103,51 +74,14 @@ class EveryRouteIT {
         console.close();
     }
 
-    @Test
-    void noRouteIsLeftOut() {
-        List<String> routes = new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("org.chancery.console").stream()
-                        .filter(type -> type.isAnnotatedWith(Route.class))
-                        .map(type -> type.getAnnotationOfType(Route.class).value())
-                        .toList();
-        assertThat(checks).extracting(RouteCheck::route).containsExactlyInAnyOrderElementsOf(routes);
-    }
 
-    @Test
-    void noRouteHasViolations() throws Exception {
-        ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
-        HtmlCodeSniffer sniffer = new HtmlCodeSniffer();
-        List<String> errors = new ArrayList<>();
-        Map<String, List<RouteCheck>> byPerson = new LinkedHashMap<>();
-        String only = System.getProperty("chancery.routes");
-        checks.stream()
-                .filter(check -> only == null || List.of(only.split(",")).contains(check.route()))
-                .forEach(check -> byPerson.computeIfAbsent(check.person(), person -> new ArrayList<>())
-                        .add(check));
-        assertThat(byPerson).isNotEmpty();
-        byPerson.forEach((person, own) -> {
-            Page page = person.equals(ANONYMOUS)
-                    ? console.openAnonymous("zh-CN", ColorScheme.LIGHT, 1280, 800)
-                    : console.openAs(person);
-            for (RouteCheck check : own) {
-                String name = "route-"
-                        + (check.route().isEmpty() ? "home" : check.route().replace('/', '-'));
-                for (String language : List.of("zh-CN", "en")) {
-                    show(page, check, language);
-                    screens.check(page, name, language);
-                }
-                sniffer.errors(page).forEach(error -> errors.add(name + ": " + error));
-            }
-            console.closePages();
-        });
-        errors.addAll(screens.findings());
-        errors.addAll(console.browserErrors);
-        assertThat(errors).isEmpty();
-    }
+@Test
+void noRouteIsLeftOut() {
+RouteCheck.assertCoverPackage("org.chancery.console", checks);
+}
 
-    private static void show(Page page, RouteCheck check, String language) {
-        page.context().addCookies(List.of(new Cookie("chancery-language", language).setUrl(console.address())));
-        page.navigate(console.address() + check.route() + check.urlSuffix());
-        page.locator(check.content()).first().waitFor();
-    }
+@Test
+void noRouteHasViolations() throws Exception {
+RouteCheck.assertNoViolations(console, checks);
+}
 }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Simulates a keyboard-only user, and asserts after every key that the focus is visible. */
-final class KeyboardDriver {
+public final class KeyboardDriver {
 
     /** Anything further away needs a shortcut. */
     private static final int MAX_PRESSES = 8;
@@ -28,16 +28,16 @@ final class KeyboardDriver {
 
     private final Page page;
 
-    KeyboardDriver(Page page) {
+    public KeyboardDriver(Page page) {
         this.page = page;
     }
 
-    KeyboardDriver press(String key) {
+    public KeyboardDriver press(String key) {
         page.keyboard().press(key);
         return assertFocusVisible();
     }
 
-    KeyboardDriver type(String text) {
+    public KeyboardDriver type(String text) {
         page.keyboard().type(text);
         return assertFocusVisible();
     }
@@ -56,12 +56,12 @@ final class KeyboardDriver {
         return this;
     }
 
-    KeyboardDriver tabTo(String selector) {
+    public KeyboardDriver tabTo(String selector) {
         return moveFocusTo(selector, "Tab");
     }
 
     /** Presses the button, retrying if the ledger could not commit, and waits for the expected element. */
-    KeyboardDriver enter(String button, String expected) {
+    public KeyboardDriver enter(String button, String expected) {
         BrowserRetry.until(page, () -> tabTo(button).page.keyboard().press("Enter"), page.locator(expected));
         assertThat(page.locator(expected).first()).isVisible();
         return assertFocusVisible();

@@ -185,7 +185,7 @@ class ObservabilityIT {
         exported.removeIf(name -> name.endsWith("_max") && exported.contains(name.replaceAll("_max$", "")));
         assertThat(exported)
                 .isEqualTo(findAll(
-                        "(?m)^\\| `(chancery_\\w+)", Files.readString(Path.of("../docs/reference/metrics.md"))));
+                        "(?m)^\\| `(chancery_\\w+)", Files.readString(Path.of("../docs/reference/metrics.md")).split("## Features")[0]));
         assertThat(metrics).contains("jvm_memory_used_bytes", "process_cpu_usage", "http_server_requests_seconds");
         assertThat(metricValue("chancery_leader")).isEqualTo(1);
         assertThat(metricValue("chancery_commit_seconds_count")).isPositive();
@@ -341,16 +341,6 @@ class ObservabilityIT {
                 .singleElement()
                 .satisfies(line -> assertThat(line)
                         .contains("\"traceId\":\"" + TRACE + "\"", "Leaf " + leaf + " is record " + id));
-    }
-
-    @Test
-    void withoutACityItsAddressesSaySo() throws Exception {
-        for (String path : List.of("/sparql?query=ASK%7B%7D", "/ngsi-ld/v1/types", "/ngsi-ld/v1/jsonldContexts/city")) {
-            HttpResponse<String> response = get(path, "Authorization", basic("admin"), "Accept", "text/csv");
-            assertThat(response.statusCode()).as(path).isEqualTo(404);
-            assertThat(response.body()).contains("no-city", "chancery.city.enabled");
-        }
-        assertThat(get("/api/openapi.json").statusCode()).isEqualTo(200);
     }
 
     @Test

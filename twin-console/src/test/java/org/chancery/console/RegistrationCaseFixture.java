@@ -14,10 +14,10 @@ public record RegistrationCaseFixture(String number) {
 
     private static final RetryingClient RETRY = new RetryingClient(Duration.ofSeconds(60));
 
-    static final String COMPANY = "乌鲁木齐天山云杉生态软件与数据技术开发服务有限责任公司";
+    public static final String COMPANY = "乌鲁木齐天山云杉生态软件与数据技术开发服务有限责任公司";
 
     /** The values that the six departments enter after the registrar, by user name. */
-    static final Map<String, Map<String, Object>> APPROVALS = Map.of(
+    public static final Map<String, Map<String, Object>> APPROVALS = Map.of(
             "seal", Map.of("sealOutcome", "approve"),
             "tax", Map.of("taxOutcome", "approve", "monthlyInvoices", 25, "maxAmount", 10000),
             "social", Map.of("hrssOutcome", "approve"),
@@ -64,7 +64,7 @@ public record RegistrationCaseFixture(String number) {
     }
 
     /** Creates a registered case that the bank has rejected and must remedy; the other five tasks are still open. */
-    static RegistrationCaseFixture createRejectedByBank(ConsoleFixture console) {
+    public static RegistrationCaseFixture createRejectedByBank(ConsoleFixture console) {
         String number = submit(console, COMPANY);
         complete(console, "registrar", number, Map.of("registrarDecision", "grant"));
         complete(
@@ -87,7 +87,7 @@ public record RegistrationCaseFixture(String number) {
     }
 
     /** Submits the founder's application for this company. Idempotent. */
-    static String submit(ConsoleFixture console, String company) {
+    public static String submit(ConsoleFixture console, String company) {
         Engine engine = console.bean(Engine.class);
         Actor founder = actor(console, "founder");
         return RETRY.call(() -> engine.cases().start(founder, "est", application(company), company));

@@ -1,8 +1,8 @@
 package org.chancery.engine.backtest;
 
+import org.chancery.engine.DecisionResult;
 import java.util.HashMap;
 import java.util.Map;
-import org.chancery.engine.CityCaseService;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.conformance.DmnDecision;
 import org.chancery.engine.conformance.ExpressionResult;
@@ -17,7 +17,7 @@ public record StandaloneDecisionEvaluator(DmnDecision decision, Map<String, Obje
      * @param version the file's version, copied to the result along with {@code sha256}
      * @throws EngineException.Failed if the table does not yield a valid result
      */
-    public CityCaseService.DecisionResult evaluate(int version, String sha256) {
+    public DecisionResult evaluate(int version, String sha256) {
         FeelEvaluator feel = new FeelEvaluator();
         SimulatedVariables variables = new SimulatedVariables(withheld -> {});
         inputs.forEach((name, value) -> variables.set(new StepEffect.Assigned(name, value, false)));
@@ -26,7 +26,7 @@ public record StandaloneDecisionEvaluator(DmnDecision decision, Map<String, Obje
                 .forEach(input -> columns.put(input.id(), feel.evaluate(input.expression(), variables.facts())));
         try {
             EvaluatedDecision decided = EvaluatedDecision.of(feel, "", decision, columns, variables.facts());
-            return new CityCaseService.DecisionResult(version, sha256, decided.rules(), decided.result());
+            return new DecisionResult(version, sha256, decided.rules(), decided.result());
         } catch (UndecidedException e) {
             throw new EngineException.Failed("the table's rules conflict or cannot be evaluated", e);
         }

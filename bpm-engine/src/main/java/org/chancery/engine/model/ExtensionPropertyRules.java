@@ -1,11 +1,11 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.TwinTopics;
 import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.engine.CityCaseService;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineModule;
 import org.chancery.engine.EngineModules;
@@ -59,7 +59,7 @@ final class ExtensionPropertyRules {
         return property.getAttribute("name").equals(ProcessMetadata.WORKER_RESULTS)
                 && BpmnDom.owner(property)
                         .flatMap(task -> BpmnDom.extension(task, "topic"))
-                        .filter(CityCaseService.READ_TOPIC::equals)
+                        .filter(TwinTopics.READ::equals)
                         .isPresent();
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.TwinTopics;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -9,7 +10,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.CityCaseService;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaPolicy.Days;
@@ -47,7 +47,7 @@ final class TemplateRule implements ModelRule.ElementRule {
     private static Optional<String> findInvalidProperty(Element element) {
         try {
             if (BpmnDom.extension(element, "topic")
-                    .filter(CityCaseService.READ_TOPIC::equals)
+                    .filter(TwinTopics.READ::equals)
                     .isPresent()) {
                 requireProperty(element, "purpose", "(?s).{1,255}");
             }

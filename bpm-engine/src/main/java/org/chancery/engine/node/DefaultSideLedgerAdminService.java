@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import org.chancery.engine.Actor;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.SideLedgerAdminService;
 import org.chancery.engine.gate.BusinessTransition;
@@ -38,7 +37,7 @@ final class DefaultSideLedgerAdminService implements SideLedgerAdminService, Run
 
     @Override
     public void add(Actor actor, String name) {
-        boolean ownJournal = actor.equals(CityServices.TWIN) && name.equals(READINGS);
+        boolean ownJournal = actor.equals(Actor.TWIN) && name.equals(READINGS);
         if (!ownJournal && !actor.hasRole(Actor.Role.ADMINISTRATOR)) {
             throw new EngineException.NotPermitted("ledgers.administrators-only", Map.of());
         }

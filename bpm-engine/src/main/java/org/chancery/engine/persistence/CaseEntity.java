@@ -1,9 +1,9 @@
 package org.chancery.engine.persistence;
 
+import org.chancery.engine.Actor;
 import java.time.Instant;
 import java.util.Optional;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.CityServices;
 
 /**
  * A row of {@code CH_CASE}.
@@ -32,7 +32,7 @@ public record CaseEntity(
 
     /** Returns whether the case was opened without an applicant. */
     public boolean isExOfficio() {
-        return applicant.equals(CityServices.TWIN.personId());
+        return applicant.equals(Actor.TWIN.personId());
     }
 
     public CaseService.Summary summary() {

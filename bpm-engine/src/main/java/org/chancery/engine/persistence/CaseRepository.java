@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.CityServices;
 
 /**
  * Accesses {@code CH_CASE}. Every write uses the primary key, so its row image can be derived directly.
@@ -122,7 +121,7 @@ public record CaseRepository(Connection connection) {
         StringBuilder conditions = new StringBuilder();
         if (actor.hasRole(Actor.Role.CITY_OPERATOR)) {
             conditions.append(" or c.APPLICANT_ = ?");
-            values.add(CityServices.TWIN.personId());
+            values.add(Actor.TWIN.personId());
         }
         for (WorkScope scope : scopes) {
             if (!scope.groups().isEmpty()) {

@@ -32,7 +32,6 @@ import org.chancery.engine.ReleaseService.Proof;
 import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.Terms;
 import org.chancery.engine.ScenarioService;
-import org.chancery.engine.StatisticsService.Period;
 import org.chancery.engine.admin.TransitionalRule;
 import org.chancery.engine.draft.DraftRepository;
 import org.chancery.engine.draft.DraftRevisionRepository;

@@ -1,5 +1,6 @@
 package org.chancery.engine.rest;
 
+import org.chancery.engine.TwinTopics;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
@@ -11,7 +12,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.CityCaseService;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.model.DeploymentResourceCache;
@@ -104,8 +104,7 @@ final class WorkerRequestSanitizer {
 
     private static void requireOwnName(Actor actor, String name) {
         if (name.startsWith(
-                CityCaseService
-                        .TOPIC_PREFIX)) { // otherwise readings could be forged, and accesses would not be recorded
+                TwinTopics.PREFIX)) { // otherwise readings could be forged, and accesses would not be recorded
             throw new NotPermitted("rest.twin-topic", Map.of());
         }
         if (!TaskAssignment.actsFor(actor, name)) {

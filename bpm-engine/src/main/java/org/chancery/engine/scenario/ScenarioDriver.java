@@ -10,8 +10,6 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.chancery.engine.Actor;
-import org.chancery.engine.CityCaseService;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.SlaService;
@@ -89,19 +87,6 @@ public final class ScenarioDriver {
                         service,
                         sent,
                         UUID.randomUUID().toString()));
-        jobs.runUntilIdle();
-    }
-
-    /** Starts a case without an applicant. */
-    void startExOfficio(String service, Map<String, Object> facts) {
-        String key = UUID.randomUUID().toString();
-        environment
-                .service(CityCaseService.class)
-                .open(CityServices.TWIN, service, ScenarioValueCodec.toVariables(facts), key);
-        addCase(environment
-                .service(CityCaseService.class)
-                .findCaseNumber(CityServices.TWIN, key)
-                .orElseThrow());
         jobs.runUntilIdle();
     }
 

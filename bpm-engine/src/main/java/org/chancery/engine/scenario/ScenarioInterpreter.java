@@ -46,7 +46,12 @@ public final class ScenarioInterpreter {
         return Optional.empty();
     }
 
-    ScenarioDriver driver() {
+    /** Returns the key of the service under test. */
+public String service() {
+return service;
+}
+
+public ScenarioDriver driver() {
         return driver;
     }
 
@@ -73,7 +78,7 @@ public final class ScenarioInterpreter {
         switch (line.sentence()) {
             case ScenarioSentence builtIn -> execute(builtIn, line);
             case ScenarioExtension.Sentence added -> {
-                added.step().accept(line, driver);
+                added.step().accept(line, this);
                 if (added.isAction()) {
                     driver.runDueJobs();
                 }
@@ -90,7 +95,6 @@ public final class ScenarioInterpreter {
             case DAYS -> advance(Duration.ofDays(number(line)));
             case HOURS -> advance(Duration.ofHours(number(line)));
             case MINUTES -> advance(Duration.ofMinutes(number(line)));
-            case OPENS -> driver.startExOfficio(line.argument(0).isEmpty() ? service : line.argument(0), values);
             case FILES_USUAL -> driver.submit(defaultService(), withDefaults(line));
             case FILES -> driver.submit(line.argument(0).isEmpty() ? service : line.argument(0), values);
             case ANSWERS_USUAL -> driver.complete(applicant, line.argument(0), withDefaults(line));

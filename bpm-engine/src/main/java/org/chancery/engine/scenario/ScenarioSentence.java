@@ -11,7 +11,6 @@ enum ScenarioSentence implements SentenceSyntax {
     DAYS("<number> days pass", "过了 <数目> 天"),
     HOURS("<number> hours pass", "过了 <数目> 小时"),
     MINUTES("<number> minutes pass", "过了 <数目> 分钟"),
-    OPENS("the twin opens a case|the twin opens a case of <service>", "孪生系统立案|孪生系统就 <事项> 立案"),
     FILES_USUAL("the applicant files as usual|the applicant files as usual but", "申请人照常申请|申请人照常申请，但"),
     FILES("the applicant files|the applicant files for <service>", "申请人提出申请|申请人申请 <事项>"),
     ANSWERS_USUAL(
@@ -74,7 +73,7 @@ enum ScenarioSentence implements SentenceSyntax {
     @Override
     public boolean takesValues() {
         return switch (this) {
-            case USUAL, OPENS, FILES, FILES_USUAL, ANSWERS, ANSWERS_USUAL, DOES, WORKS, MESSAGE -> true;
+            case USUAL, FILES, FILES_USUAL, ANSWERS, ANSWERS_USUAL, DOES, WORKS, MESSAGE -> true;
             case FILING_REFUSED, STEP_REFUSED -> true;
             default -> false;
         };

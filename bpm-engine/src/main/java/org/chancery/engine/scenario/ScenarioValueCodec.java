@@ -24,7 +24,7 @@ import org.chancery.engine.form.FormField;
  * note := "two\nlines"                     exactly this JSON
  * </pre>
  */
-final class ScenarioValueCodec {
+public final class ScenarioValueCodec {
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final Pattern LINE = Pattern.compile("(\\S+) +(=|\\+=|\\+|:=)(?: +(.*))?", Pattern.DOTALL);
@@ -110,7 +110,7 @@ final class ScenarioValueCodec {
     }
 
     /** Converts values without a form, inferring numbers and booleans from the text. */
-    static Map<String, Object> toVariables(Map<String, Object> values) {
+    public static Map<String, Object> toVariables(Map<String, Object> values) {
         Map<String, Object> variables = new LinkedHashMap<>(values);
         variables.replaceAll((key, value) -> inferType(value));
         return variables;

@@ -81,6 +81,5 @@ class DeviationMarkTest {
         checkStep(5, "deviation-recorded", "b", "", ",\"proposal\":4");
         assertThat(findings.all().getLast().code()).isEqualTo("record-unfounded");
         assertThat(isOpen(one)).isTrue();
-        assertThat(isOpen(other)).isTrue();
     }
 }

@@ -38,7 +38,7 @@ class SchemaModulesTest {
 
     @Test
     void addingOrRemovingAModuleKeepsOtherImagesReadableAndInOrder() {
-        String[] tables = {"CH_STAFF", "CH_TWIN_ACCESS", "CH_ALERT", "ACT_RU_TASK", "CH_MODEL_TEXT", "CH_DEVICE"};
+        String[] tables = {"CH_STAFF", "CH_MODEL_DRAFT", "CH_ENACTMENT", "ACT_RU_TASK", "CH_MODEL_TEXT", "CH_CASE"};
 
         assertThat(read(withoutNotifications, write(complete, tables))).containsExactly(tables);
         assertThat(read(complete, write(withoutNotifications, tables))).containsExactly(tables);

@@ -13,8 +13,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.chancery.twin.CityVocabulary;
-import org.chancery.twin.alerting.AlertDryRun;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.alerting.AlertDryRun;
 
 /**
  * Scores alerts against the ground truth. An alert is correct if it is raised during, or within ten minutes after, an

@@ -1,5 +1,6 @@
 package org.chancery.perf.alerts;
 
+import org.chancery.engine.DecisionResult;
 import org.chancery.ledger.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,12 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.chancery.engine.CityCaseService;
+import org.chancery.features.city.api.CityCaseService;
 import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
 import org.chancery.engine.conformance.DmnDecision;
-import org.chancery.twin.CityEntity;
-import org.chancery.twin.alerting.AlertDryRun;
-import org.chancery.twin.simulation.SyntheticCity;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.alerting.AlertDryRun;
+import org.chancery.features.city.twin.simulation.SyntheticCity;
 
 /**
  * {@code ./chancery bench alerts [DAYS [SEED [DEVICES]]]}: runs labelled days of the synthetic city through the twin's
@@ -66,7 +67,7 @@ public final class AlertsBench {
     }
 
     /** Evaluates a shipped table, like {@link CityCaseService#evaluateDecision}. */
-    private static CityCaseService.DecisionResult evaluateShippedTable(String decision, Map<String, Object> inputs) {
+    private static DecisionResult evaluateShippedTable(String decision, Map<String, Object> inputs) {
         try (InputStream in = AlertsBench.class.getResourceAsStream("/decisions/" + decision + ".dmn")) {
             byte[] file = in.readAllBytes();
             return new StandaloneDecisionEvaluator(DmnDecision.read(file).get(decision), inputs)

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
-import org.chancery.twin.CityEntity;
-import org.chancery.twin.CityVocabulary;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityVocabulary;
 
 /** A ground-truth event. Times are seconds since the first midnight. */
 record LabelledEpisode(EpisodeKind kind, String subject, long from, long until, double strength) {

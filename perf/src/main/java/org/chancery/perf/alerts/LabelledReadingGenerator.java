@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import org.chancery.twin.CityEntity;
-import org.chancery.twin.CityVocabulary;
-import org.chancery.twin.IngestFault;
-import org.chancery.twin.ReadingQuality;
-import org.chancery.twin.SensorReading;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.IngestFault;
+import org.chancery.features.city.twin.ReadingQuality;
+import org.chancery.features.city.twin.SensorReading;
 
 /**
  * Generates device reports for a set of episodes, with daily curves, noise and 1 % message loss. Replays and clock skew

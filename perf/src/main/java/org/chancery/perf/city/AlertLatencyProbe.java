@@ -15,15 +15,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 import org.chancery.engine.Actor;
-import org.chancery.engine.AlertService;
-import org.chancery.engine.CityServices;
+import org.chancery.features.city.api.AlertService;
 import org.chancery.engine.Engine;
 import org.chancery.perf.LatencyHistogram;
-import org.chancery.twin.CityEntity;
-import org.chancery.twin.CityVocabulary;
-import org.chancery.twin.DeviceUplink;
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.node.TwinNode;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.DeviceUplink;
+import org.chancery.features.city.twin.TwinEvent;
+import org.chancery.features.city.twin.node.TwinNode;
 
 /**
  * Jams corridors one after another and measures alert latency. Each corridor's detector reports congestion twice. The
@@ -91,7 +90,7 @@ final class AlertLatencyProbe implements AutoCloseable {
     private void pollAlerts(Engine engine) {
         if (opened.size() < completed.size()) {
             for (AlertService.Alert alert :
-                    engine.service(AlertService.class).listActive(CityServices.TWIN, Optional.empty())) {
+                    engine.service(AlertService.class).listActive(Actor.TWIN, Optional.empty())) {
                 alerts.put(alert.id(), alert.subject());
                 raised.putIfAbsent(alert.subject(), Instant.now());
                 alert.caseNumber().ifPresent(number -> opened.putIfAbsent(alert.subject(), Instant.now()));

@@ -13,23 +13,23 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.AlertService.Alert;
+import org.chancery.features.city.api.AlertService.Alert;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.CityCaseService;
-import org.chancery.engine.CityCaseService.Effect;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.api.CityCaseService.Effect;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
-import org.chancery.twin.CityEntity;
-import org.chancery.twin.CityVocabulary;
-import org.chancery.twin.DeviceCommand;
-import org.chancery.twin.FaultInjection;
-import org.chancery.twin.SimulationSetup;
-import org.chancery.twin.TrafficForecastService;
-import org.chancery.twin.simulation.SimulatedCity;
-import org.chancery.twin.simulation.SimulatedCity.Trip;
-import org.chancery.twin.simulation.SimulatedCity.TripType;
-import org.chancery.twin.simulation.SyntheticCity;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.DeviceCommand;
+import org.chancery.features.city.twin.FaultInjection;
+import org.chancery.features.city.twin.SimulationSetup;
+import org.chancery.features.city.twin.TrafficForecastService;
+import org.chancery.features.city.twin.simulation.SimulatedCity;
+import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
+import org.chancery.features.city.twin.simulation.SimulatedCity.TripType;
+import org.chancery.features.city.twin.simulation.SyntheticCity;
 
 /**
  * {@code bench city [SEEDS [FIRST]]}: measures the closed control loop on SUMO. Each seed runs three times: congested

@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.engine.AlertService;
-import org.chancery.engine.AlertService.Alert;
-import org.chancery.engine.CityCaseService;
-import org.chancery.engine.CityCaseService.CityCase;
+import org.chancery.features.city.api.AlertService;
+import org.chancery.features.city.api.AlertService.Alert;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.node.EngineNode;
@@ -25,13 +25,13 @@ import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
-import org.chancery.processes.city.CityServiceBundles;
+import org.chancery.features.city.models.CityServiceBundles;
 import org.chancery.rules.LegalClock;
-import org.chancery.twin.SimulationSetup;
-import org.chancery.twin.TwinConfig;
-import org.chancery.twin.TwinReadModel;
-import org.chancery.twin.node.TwinNode;
-import org.chancery.twin.simulation.SimulatedCity;
+import org.chancery.features.city.twin.SimulationSetup;
+import org.chancery.features.city.twin.TwinConfig;
+import org.chancery.features.city.twin.TwinReadModel;
+import org.chancery.features.city.twin.node.TwinNode;
+import org.chancery.features.city.twin.simulation.SimulatedCity;
 
 /**
  * A simulated city controlled only by the rules and cases of a full node: three voters, engine, twin, and MQTT over

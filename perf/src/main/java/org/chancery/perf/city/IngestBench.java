@@ -17,12 +17,12 @@ import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.EmbeddedApplication;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.MachineInfo;
-import org.chancery.twin.CityEntity;
-import org.chancery.twin.CityVocabulary;
-import org.chancery.twin.IngestService;
-import org.chancery.twin.TwinEvent;
-import org.chancery.twin.node.TwinNode;
-import org.chancery.twin.simulation.SyntheticCity;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.IngestService;
+import org.chancery.features.city.twin.TwinEvent;
+import org.chancery.features.city.twin.node.TwinNode;
+import org.chancery.features.city.twin.simulation.SyntheticCity;
 
 /**
  * {@code bench ingest [RATE [SECONDS]]}: the whole application, with three voters, ingests readings from 10,000 devices

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.ParallelTasks;
-import org.chancery.twin.CityEntity;
-import org.chancery.twin.CityVocabulary;
-import org.chancery.twin.DeviceUplink;
-import org.chancery.twin.IngestService;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.DeviceUplink;
+import org.chancery.features.city.twin.IngestService;
 
 /**
  * Sends lamp and meter readings through four gateways, each publishing ten times a second, with one value per

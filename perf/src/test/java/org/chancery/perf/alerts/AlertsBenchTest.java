@@ -3,7 +3,7 @@ package org.chancery.perf.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.chancery.twin.alerting.AlertDryRun;
+import org.chancery.features.city.twin.alerting.AlertDryRun;
 import org.junit.jupiter.api.Test;
 
 class AlertsBenchTest {

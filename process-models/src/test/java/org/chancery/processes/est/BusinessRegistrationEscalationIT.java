@@ -17,7 +17,6 @@ import org.chancery.engine.SlaService.State;
 import org.chancery.engine.SlaService.WaitState;
 import org.chancery.engine.SlaService.WaitState.Reason;
 import org.chancery.engine.SlaService.Watchlist;
-import org.chancery.engine.StatisticsService;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.junit.jupiter.api.Test;
@@ -137,11 +136,9 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
     private void assertPausedCaseStaysLate() {
         String number = submit("04-07 09:00");
         clock.move(at("04-09 10:00"));
-        long late = lateCount();
         RETRY.run(() -> sla().pause(LI, number, PauseReason.HEARING));
         assertThat(slaStatus(number).state()).isEqualTo(State.PAUSED);
         assertThat(watchlist(Watchlist.LATE)).contains(number);
-        assertThat(lateCount()).isEqualTo(late);
         Set<String> task = Set.of(task(LI, number).id());
         assertThat(engine.inboxes().rows(LI, task))
                 .extracting(InboxService.Row::urgency)
@@ -177,12 +174,6 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
         Actor operator = actor("p-operator", "it", Role.PROCESS_OPERATOR);
         RETRY.run(() -> engine.processAdmin()
                 .setCaseSuspended(operator, number, suspended, ProcessAdminService.Reason.MAINTENANCE));
-    }
-
-    private static long lateCount() {
-        return engine.service(StatisticsService.class).openCases(HEAD).stream()
-                .mapToLong(StatisticsService.OpenCases::late)
-                .sum();
     }
 
     private static Actor createSupervisor(String district) {

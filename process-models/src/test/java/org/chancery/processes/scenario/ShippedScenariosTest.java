@@ -11,7 +11,6 @@ import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ScenarioService.Part;
@@ -19,7 +18,6 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.processes.city.CityServiceBundles;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.rules.LegalClock;
@@ -65,19 +63,6 @@ class ShippedScenariosTest {
         assertThat(report.reached().parts())
                 .contains(new Part("est-completeness.dmn", Part.Kind.RULE, "name-taken-first"))
                 .doesNotContain(new Part("est-invoice-quota.dmn", Part.Kind.RULE, "general-high"));
-    }
-
-    @Test
-    void cityScenariosPassAndCoverEveryPath() throws IOException {
-        for (ServiceBundle service : CityServiceBundles.bundles(LEGAL)) {
-            assertThat(engine.service(ModelCheckService.class).check(ANALYST, ModelFiles.read(service.resources())))
-                    .isEqualTo(new ModelCheckService.Result(List.of(), List.of()));
-            ScenarioService.Report report = ScenarioEngineFixture.runShipped(engine, service);
-            String process = service.name() + ".bpmn";
-            assertThat(report.reached().forFile(process).ids())
-                    .containsExactlyElementsOf(
-                            report.reachable().forFile(process).ids());
-        }
     }
 
     @Test

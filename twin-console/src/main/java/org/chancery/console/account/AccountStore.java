@@ -1,5 +1,6 @@
 package org.chancery.console.account;
 
+import org.chancery.engine.StartupException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
@@ -43,7 +44,7 @@ public final class AccountStore {
     private volatile Function<String, Optional<UserAccount>> federatedLookup = person -> Optional.empty();
 
     /** Thrown if the file cannot be read or parsed. */
-    public static final class InvalidFileException extends RuntimeException {
+    public static final class InvalidFileException extends StartupException {
 
         private InvalidFileException(Path file, String reason, Throwable cause) {
             super(

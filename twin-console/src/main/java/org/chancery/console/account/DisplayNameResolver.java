@@ -1,11 +1,11 @@
 package org.chancery.console.account;
 
+import org.chancery.engine.Actor;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.chancery.engine.CityServices;
 
 /**
  * Resolves the pseudonyms in the engine and the ledger to display names. After an erasure, the account remains until
@@ -31,7 +31,7 @@ public final class DisplayNameResolver {
 
     /** Returns the message key to display when there is no name. */
     public String placeholderKey(String personId) {
-        if (personId.equals(CityServices.TWIN.personId())) {
+        if (personId.equals(Actor.TWIN.personId())) {
             return "person.twin";
         }
         return erased.test(personId) ? "person.erased" : "person.unnamed";

@@ -4,7 +4,7 @@ import org.chancery.console.shell.DownloadResponses;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.reports.CsvBuilder;
+import org.chancery.console.shell.CsvBuilder;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.BacktestService.CaseResult;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.console.reports.StatisticsFormatter;
+import org.chancery.console.shell.StatisticsFormatter;
 import org.chancery.console.shell.BpmnElementNames;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.BacktestService.Assumption;

@@ -10,7 +10,7 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import java.util.function.Function;
-import org.chancery.console.reports.StatisticsFormatter;
+import org.chancery.console.shell.StatisticsFormatter;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.workbench.DraftSession;

@@ -15,8 +15,6 @@ import jakarta.annotation.security.PermitAll;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
-import org.chancery.console.city.CaseEvidenceController;
-import org.chancery.console.city.CaseEvidencePanel;
 import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.erasures.ApplicantErasurePanel;
 import org.chancery.console.erasures.ErasureFormatter;
@@ -76,7 +74,6 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
     private transient UnsentReasons unsentReasons = new UnsentReasons();
     private final ApplicantErasurePanel erasurePanel;
     private final transient List<ConsoleModule.CasePanel> modulePanels;
-    private final CaseEvidencePanel evidence;
     private transient ViewState shown;
     private String number = "";
     private long at = NOW;
@@ -92,7 +89,6 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
             ErasureFormatter erasures,
             SlaPanelFactory slaPanels,
             DocumentPanelFactory documentPanels,
-            CaseEvidenceController evidencePanels,
             UiChangeBroadcaster live,
             List<ConsoleModule> modules) {
         super("case.title");
@@ -111,7 +107,6 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         this.certificationSection = new Section(certificationPanel);
         this.modulePanels =
                 modules.stream().flatMap(module -> module.casePanels().stream()).toList();
-        this.evidence = evidencePanels.panel(H2::new);
         this.erasurePanel = new ApplicantErasurePanel(engine, errors, erasures);
         addClassNames("wide", "case-page");
         RouterLink back = Widgets.styled(new RouterLink(t("case.back"), CaseListView.class), "back");
@@ -120,10 +115,17 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         Div where = Widgets.box("where", diagram, status);
         Div below = Widgets.box("below", fields, history);
         add(back, historyBanner, header, clock);
-        modulePanels.forEach(panel -> getElement().appendChild(panel.getElement()));
-        add(where, evidence, certificationSection, documents, below, erasurePanel);
+        addModulePanels(false);
+add(where);
+addModulePanels(true);
+        add( certificationSection, documents, below, erasurePanel);
         live.subscribe(this, this::refresh);
     }
+
+private void addModulePanels(boolean belowDiagram) {
+modulePanels.stream().filter(panel -> panel.isBelowDiagram() == belowDiagram).forEach(panel -> getElement().appendChild(panel.getElement()));
+}
+
 
     @Override
     public void setParameter(BeforeEvent event, String caseNumber) {
@@ -194,7 +196,6 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
                 BpmnElementClassifier.parse(engine.models().diagram(view.definitionId()));
         status.show(view, elements, now.userTasks(), now.at() == NOW);
         fields.show(view);
-        evidence.show(number);
         showCertification(view, now.certification());
         history.removeAll();
         history.add(

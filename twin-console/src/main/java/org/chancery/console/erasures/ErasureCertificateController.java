@@ -6,7 +6,6 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.HouseholdService;
 import org.chancery.ledger.Receipt;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -15,7 +14,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves erasure certificates as verifiable files. */
 @RestController
-class ErasureCertificateController {
+public class ErasureCertificateController {
 
     private final Engine engine;
 
@@ -24,16 +23,12 @@ class ErasureCertificateController {
     }
 
     @GetMapping("/receipts/erasures/{id}")
-    ResponseEntity<byte[]> certificate(@PathVariable String id) {
+    public ResponseEntity<byte[]> certificate(@PathVariable String id) {
         return download(id, engine.erasures()::certificate);
     }
 
-    @GetMapping("/receipts/erasures/households/{id}")
-    ResponseEntity<byte[]> ofHousehold(@PathVariable String id) {
-        return download(id, engine.service(HouseholdService.class)::certificate);
-    }
-
-    private static ResponseEntity<byte[]> download(String id, BiFunction<Actor, String, Receipt> certificate) {
+    /** Responds with a certificate, or with 404 if the user may not see it. */
+public static ResponseEntity<byte[]> download(String id, BiFunction<Actor, String, Receipt> certificate) {
         try {
             String text = certificate.apply(CurrentUser.actor(), id).text();
             String name = "erasure-" + id.replaceAll("[^A-Za-z0-9_-]", "") + ".receipt";

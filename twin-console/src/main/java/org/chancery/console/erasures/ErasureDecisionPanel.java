@@ -4,7 +4,6 @@ import org.chancery.console.shell.ApprovalBar;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
-import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ErrorMessages;
@@ -13,14 +12,13 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.ErasureService.Progress;
 import org.chancery.engine.ErasureService.State;
-import org.chancery.engine.HouseholdService;
 
 /** Shows an erasure's subject and status, and lets the data officer decide on it if permitted. */
-class ErasureDecisionPanel extends Section {
+public class ErasureDecisionPanel extends Section {
 
     private final transient ErrorMessages errors;
     private final transient Progress erasure;
-    private final Div feedback = new Div();
+    protected final Div feedback = new Div();
 
     ErasureDecisionPanel(
             ErasureService erasures, ErrorMessages errors, ErasureFormatter formatter, ErasureService.Erasure erasure) {
@@ -43,27 +41,7 @@ class ErasureDecisionPanel extends Section {
         }
     }
 
-    ErasureDecisionPanel(
-            HouseholdService households,
-            ErrorMessages errors,
-            ErasureFormatter formatter,
-            HouseholdService.Erasure erasure) {
-        this(errors, erasure);
-        Actor actor = CurrentUser.actor();
-        add(new H2(getTranslation("households.erasure.at", erasure.device())), feedback);
-        households.tenancies(actor, erasure.device()).stream()
-                .filter(tenancy -> tenancy.number() == erasure.tenancy())
-                .forEach(tenancy -> add(new Paragraph(formatter.household(tenancy, getLocale()))));
-        add(formatter.details(erasure, getLocale()));
-        if (erasure.state() == State.REQUESTED) {
-            add(decisionControls(
-                    getTranslation("households.final.text"),
-                    () -> households.confirmErasure(actor, erasure.id()),
-                    () -> households.declineErasure(actor, erasure.id())));
-        }
-    }
-
-    private ErasureDecisionPanel(ErrorMessages errors, Progress erasure) {
+    protected ErasureDecisionPanel(ErrorMessages errors, Progress erasure) {
         this.errors = errors;
         this.erasure = erasure;
         addClassName("erasure-decision");
@@ -73,7 +51,7 @@ class ErasureDecisionPanel extends Section {
         return erasure.equals(other);
     }
 
-    private Div decisionControls(String warning, Runnable onConfirm, Runnable onDecline) {
+    protected final Div decisionControls(String warning, Runnable onConfirm, Runnable onDecline) {
         boolean ownRequest = erasure.requestedBy().equals(CurrentUser.actor().personId());
         NativeButton decline = new NativeButton(
                 getTranslation(ownRequest ? "erasures.withdraw" : "erasures.decline"), click -> execute(onDecline));

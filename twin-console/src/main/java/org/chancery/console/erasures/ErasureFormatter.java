@@ -19,7 +19,6 @@ import org.chancery.engine.ErasureService.Erasure;
 import org.chancery.engine.ErasureService.Hold;
 import org.chancery.engine.ErasureService.Progress;
 import org.chancery.engine.ErasureService.State;
-import org.chancery.engine.HouseholdService.Tenancy;
 import org.chancery.engine.NotificationService;
 
 /** Formats erasures in the user's language. */
@@ -35,11 +34,11 @@ public final class ErasureFormatter {
         this.time = time;
     }
 
-    String message(Locale locale, String key, Object... parameters) {
+    public String message(Locale locale, String key, Object... parameters) {
         return texts.getTranslation(key, locale, parameters);
     }
 
-    String state(Progress erasure, Locale locale) {
+    public String state(Progress erasure, Locale locale) {
         String key = erasure.state() == State.ERASED && !erasure.pending().isEmpty()
                 ? "erasure.state.PENDING"
                 : "erasure.state." + erasure.state();
@@ -87,18 +86,6 @@ public final class ErasureFormatter {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Identifies a household by its tenancy period, the only thing that distinguishes it. */
-    String household(Tenancy tenancy, Locale locale) {
-        String key = "households.span" + (tenancy.since().isPresent() ? ".since" : "")
-                + (tenancy.until().isPresent() ? ".until" : "");
-        return message(
-                locale,
-                key,
-                tenancy.number(),
-                tenancy.since().map(at -> formatTime(at, locale)).orElse(""),
-                tenancy.until().map(at -> formatTime(at, locale)).orElse(""));
-    }
-
     String hold(Hold hold, Locale locale) {
         return hold.until()
                 .map(until ->
@@ -119,7 +106,12 @@ public final class ErasureFormatter {
                 formatTime(document.at(), locale));
     }
 
-    KeyValueList details(Progress erasure, Locale locale) {
+    public KeyValueList details(Erasure erasure, Locale locale) {
+return details(erasure, "receipts/erasures/", locale);
+}
+
+/** @param basePath the URL of its certificate, without the id */
+public KeyValueList details(Progress erasure, String basePath, Locale locale) {
         KeyValueList details = new KeyValueList()
                 .addItem(message(locale, "erasure.state"), state(erasure, locale))
                 .addItem(message(locale, "erasure.ground"), message(locale, "erasure.ground." + erasure.legalBasis()))
@@ -150,17 +142,16 @@ public final class ErasureFormatter {
                 .ifPresent(at -> details.addItem(message(locale, "erasure.erased"), time.dateTime(at, locale)));
         if (erasure.state() == State.ERASED) {
             details.addItem(message(locale, "erasure.purged"), String.join(", ", erasure.purged()));
-            details.addItem(message(locale, "erasure.certificate"), certificateLink(erasure, locale));
+            details.addItem(message(locale, "erasure.certificate"), certificateLink(erasure, basePath, locale));
         }
         return details;
     }
 
-    Anchor certificateLink(Progress erasure, Locale locale) {
-        String basePath = erasure instanceof Erasure ? "receipts/erasures/" : "receipts/erasures/households/";
+    private Anchor certificateLink(Progress erasure, String basePath, Locale locale) {
         return Widgets.downloadLink(basePath + erasure.id(), message(locale, "erasure.certificate.get"));
     }
 
-    String formatTime(java.time.Instant at, Locale locale) {
+    public String formatTime(java.time.Instant at, Locale locale) {
         return time.dateTime(at, locale);
     }
 

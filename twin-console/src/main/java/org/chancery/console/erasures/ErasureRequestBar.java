@@ -13,10 +13,10 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService.LegalBasis;
 
 /** Lets an officer choose a reason and request an erasure, then opens the request. */
-class ErasureRequestBar extends Div {
+public class ErasureRequestBar extends Div {
 
     /** @param request creates the request and returns its id */
-    ErasureRequestBar(
+    public ErasureRequestBar(
             List<LegalBasis> reasons, String label, ErrorMessages errors, Function<LegalBasis, String> request) {
         Map<String, String> options = new LinkedHashMap<>();
         reasons.forEach(reason -> options.put(reason.name(), getTranslation("erasure.ground." + reason)));

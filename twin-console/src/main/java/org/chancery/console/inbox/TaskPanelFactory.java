@@ -8,8 +8,6 @@ import java.util.Locale;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.cases.CaseProgressPanel;
-import org.chancery.console.city.CaseEvidenceController;
-import org.chancery.console.city.CaseEvidencePanel;
 import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.organisation.OrganisationViewContext;
 import org.chancery.console.shell.ConsoleModule;
@@ -31,7 +29,6 @@ public final class TaskPanelFactory {
     final SlaPanelFactory slaPanels;
     final DateTimeFormats time;
     private final DocumentPanelFactory documentPanels;
-    private final CaseEvidenceController evidencePanels;
     private final UiChangeBroadcaster live;
     private final DisplayNameResolver people;
     private final MessageBundles messages;
@@ -45,7 +42,6 @@ public final class TaskPanelFactory {
             MessageBundles messages,
             DateTimeFormats time,
             DocumentPanelFactory documentPanels,
-            CaseEvidenceController evidencePanels,
             SlaPanelFactory slaPanels,
             UiChangeBroadcaster live,
             List<ConsoleModule> modules) {
@@ -58,7 +54,6 @@ public final class TaskPanelFactory {
         this.messages = messages;
         this.time = time;
         this.documentPanels = documentPanels;
-        this.evidencePanels = evidencePanels;
         this.live = live;
     }
 
@@ -76,9 +71,7 @@ public final class TaskPanelFactory {
         if (!task.caseNumber().isEmpty()) {
             CaseProgressPanel progress = new CaseProgressPanel(engine, texts, time, people, live, task.caseNumber());
             modules.forEach(module -> sidebar.add(module.taskPanels(task.caseNumber())));
-            CaseEvidencePanel evidence = evidencePanels.panel(H3::new);
-            evidence.show(task.caseNumber());
-            sidebar.add(evidence, progress, documentPanels.create(task.caseNumber(), H3::new), progress.history());
+            sidebar.add( progress, documentPanels.create(task.caseNumber(), H3::new), progress.history());
         }
         return sidebar;
     }

@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import java.util.List;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -29,15 +30,14 @@ final class CrossSiteRequestFilter extends OncePerRequestFilter {
     private static final Pattern UNLOCK =
             Pattern.compile("/engine-rest(/engine/[a-z0-9]+)?/external-task/[^/]+/unlock");
 
-    /** Read-only, and the protocol defines its own content types. */
-    private static final Pattern SPARQL = Pattern.compile("/sparql/?");
-
     /** Public resources that do not depend on the caller, so other sites may link to them. */
     private static final Pattern PUBLIC = Pattern.compile("/api/(ledger/status|receipts/[^/]+(/later)?)");
 
     private final MessageBundles texts;
+private final List<FeatureApi> apis;
 
-    CrossSiteRequestFilter(MessageBundles texts) {
+    CrossSiteRequestFilter(MessageBundles texts, List<FeatureApi> apis) {
+this.apis = apis;
         this.texts = texts;
     }
 
@@ -81,19 +81,19 @@ final class CrossSiteRequestFilter extends OncePerRequestFilter {
     }
 
     /** A cross-site DELETE requires a preflight, so one without a body needs no content type. */
-    private static boolean hasAllowedType(HttpServletRequest request) {
+    private boolean hasAllowedType(HttpServletRequest request) {
         String contentType = request.getContentType();
         boolean needsType = WRITE_METHODS.contains(request.getMethod())
                 || ("DELETE".equals(request.getMethod()) && contentType != null);
         if (!needsType
-                || SPARQL.matcher(path(request)).matches()
+                
                 || contentType == null && UNLOCK.matcher(path(request)).matches()) {
             return true;
         }
         try {
             MediaType type = contentType == null ? MediaType.ALL : MediaType.parseMediaType(contentType);
             return type.equalsTypeAndSubtype(MediaType.APPLICATION_JSON)
-                    || ("json".equals(type.getSubtypeSuffix()) && path(request).startsWith("/ngsi-ld/"))
+                    || apis.stream().anyMatch(api -> api.accepts(path(request), type))
                     || (type.equalsTypeAndSubtype(MediaType.MULTIPART_FORM_DATA)
                             && request.getRequestURI().equals(request.getContextPath() + DEPLOYMENT));
         } catch (InvalidMediaTypeException e) {

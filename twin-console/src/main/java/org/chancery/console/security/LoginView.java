@@ -67,9 +67,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         modules.stream()
                 .flatMap(module -> module.publicLinks().stream())
                 .forEach(link -> add(new Paragraph(new Anchor(link.path(), t(link.key())))));
-        if (environment.getProperty("chancery.city.enabled", Boolean.class, false)) {
-            add(new Paragraph(new Anchor("city/effects", t("effects.title"))));
-        }
+        
         if (environment.acceptsProfiles(Profiles.of("demo"))) {
             add(demoSection());
         }

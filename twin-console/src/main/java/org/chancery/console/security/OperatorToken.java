@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import org.chancery.engine.StartupException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ public final class OperatorToken {
     }
 
     /** Thrown if the file cannot be read or created, or contains no token. */
-    public static final class InvalidFileException extends RuntimeException {
+    public static final class InvalidFileException extends StartupException {
 
         private InvalidFileException(Path file, String reason, IOException cause) {
             super("The operator's token in " + file + " cannot be used: " + reason

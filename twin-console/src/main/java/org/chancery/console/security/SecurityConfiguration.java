@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import java.util.stream.Stream;
 import com.vaadin.flow.spring.security.VaadinSecurityConfigurer;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -89,16 +90,16 @@ public class SecurityConfiguration {
     @Bean
     @Order(1)
     SecurityFilterChain machineAccess(
-            HttpSecurity http, MessageBundles texts, FailedLoginRecorder failed, LoginAuditBuffer journal)
+            HttpSecurity http, MessageBundles texts, FailedLoginRecorder failed, LoginAuditBuffer journal, List<FeatureApi> apis)
             throws Exception {
         ApiAuthenticationEntryPoint entryPoint = new ApiAuthenticationEntryPoint(texts);
-        return http.securityMatcher("/engine-rest/**", "/api/**", "/sparql/**", "/ngsi-ld/**")
-                .authorizeHttpRequests(rules -> rules.requestMatchers(PUBLIC_API_PATHS.toArray(String[]::new))
-                        .permitAll()
-                        .requestMatchers(HttpMethod.GET, "/ngsi-ld/v1/jsonldContexts/{name:core|city}")
-                        .permitAll()
-                        .anyRequest()
-                        .authenticated())
+        Stream<String> roots = Stream.concat(Stream.of("/engine-rest", "/api"), apis.stream().map(FeatureApi::root));
+return http.securityMatcher(roots.map(root -> root + "/**").toArray(String[]::new))
+.authorizeHttpRequests(rules -> {
+PUBLIC_API_PATHS.forEach(path -> rules.requestMatchers(path).permitAll());
+apis.stream().flatMap(api -> api.publicPaths().stream()).forEach(path -> rules.requestMatchers(HttpMethod.GET, path).permitAll());
+rules.anyRequest().authenticated();
+})
                 .httpBasic(basic -> basic.authenticationEntryPoint((request, response, reason) -> {
                     failed.record(AuthMethod.PROGRAM, reason, request);
                     entryPoint.commence(request, response, reason);
@@ -106,7 +107,7 @@ public class SecurityConfiguration {
                 .addFilterAfter(apiAuditFilter(journal), BasicAuthenticationFilter.class)
                 .headers(SecurityConfiguration::configureHsts)
                 .csrf(AbstractHttpConfigurer::disable)
-                .addFilterBefore(new CrossSiteRequestFilter(texts), BasicAuthenticationFilter.class)
+                .addFilterBefore(new CrossSiteRequestFilter(texts, apis), BasicAuthenticationFilter.class)
                 .sessionManagement(SecurityConfiguration::configureStateless)
                 .build();
     }

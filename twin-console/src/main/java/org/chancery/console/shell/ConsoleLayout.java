@@ -10,15 +10,12 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.Layout;
 import com.vaadin.flow.spring.security.AuthenticationContext;
 import jakarta.annotation.security.PermitAll;
-import java.time.Clock;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.account.UserAccount;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
-import org.chancery.engine.NotificationService;
 import org.chancery.engine.ShardRegistry;
 
 /** The console's layout: the header, role-based navigation and the ledger's write status. */
@@ -33,7 +30,7 @@ public class ConsoleLayout extends AppLayout {
             Engine engine,
             ShardRegistry shards,
             UiChangeBroadcaster live,
-            Clock clock,
+            
             List<ConsoleModule> modules) {
         this.session = session;
         UserAccount account = CurrentUser.get().account();
@@ -45,9 +42,7 @@ public class ConsoleLayout extends AppLayout {
         if (account.roles().contains(Role.AUDITOR) || account.roles().contains(Role.ADMINISTRATOR)) {
             right.addComponentAsFirst(new IntegrityAlertLink(shards, live));
         }
-        if (account.roles().contains(Role.CITY_OPERATOR)) {
-            right.addComponentAsFirst(new CityAttentionLink(CityServices.of(engine), clock, live));
-        }
+        modules.forEach(module -> module.headerItems(account.actor()).forEach(right::addComponentAsFirst));
         addToNavbar(
                 skipButton(),
                 toggle,
@@ -56,10 +51,7 @@ public class ConsoleLayout extends AppLayout {
         KeyboardShortcutsDialog help = new KeyboardShortcutsDialog();
         addToNavbar(help); // not in the drawer, which would hide it when closed
         NavigationMenu navigation = new NavigationMenu(account.roles(), modules)
-                .withBadge(
-                        "notices",
-                        () -> new UnreadCountBadge(
-                                engine.service(NotificationService.class)::unreadCount, "notices.unread", live))
+                
                 .withBadge(
                         "mentions",
                         () -> new UnreadCountBadge(engine.documents()::unreadMentions, "papers.mentions.unread", live));

@@ -1,5 +1,8 @@
 package org.chancery.console.shell;
 
+import org.chancery.engine.Actor;
+import java.util.Map;
+import java.util.Optional;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HasElement;
 import java.util.List;
@@ -11,17 +14,38 @@ import org.chancery.engine.CaseService;
  */
 public interface ConsoleModule {
 
-    /** Returns menu items, which follow the console's own in their group. */
+    /** Returns menu items. */
     default List<NavigationItem> navigationItems() {
         return List.of();
     }
+
+/** Returns the paths of start pages, which replace the console's own for these roles. */
+default Map<Actor.Role, String> homePages() {
+return Map.of();
+}
+
+/** Creates the badge of the menu item with this path, if it has one. */
+default Optional<Component> navigationBadge(String path) {
+return Optional.empty();
+}
+
+/** Creates the components that this user sees in the header of every page. */
+default List<Component> headerItems(Actor user) {
+return List.of();
+}
+
+/** Returns the names of files in {@code META-INF/resources/console}, which load after the console's own. */
+default List<String> stylesheets() {
+return List.of();
+}
+
 
     /** Returns the links to public pages that the sign-in page shows. */
     default List<PublicLink> publicLinks() {
         return List.of();
     }
 
-    /** Creates the panels that a case page shows above its diagram. */
+    /** Creates the panels that a case page shows. */
     default List<CasePanel> casePanels() {
         return List.of();
     }
@@ -43,5 +67,10 @@ public interface ConsoleModule {
          * @param current false if the page shows a past state of the case
          */
         void show(CaseService.Summary summary, boolean current);
+
+/** Returns whether the panel follows the diagram instead of preceding it. */
+default boolean isBelowDiagram() {
+return false;
+}
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.console.shell;
 
+import java.util.List;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
@@ -12,8 +13,14 @@ import org.chancery.console.account.CurrentUser;
 @PermitAll
 public class HomeView extends Div implements BeforeEnterObserver {
 
-    @Override
+    private final transient List<ConsoleModule> modules;
+
+public HomeView(List<ConsoleModule> modules) {
+this.modules = modules;
+}
+
+@Override
     public void beforeEnter(BeforeEnterEvent event) {
-        event.forwardTo(NavigationMenu.homePath(CurrentUser.get().account().roles()));
+        event.forwardTo(NavigationMenu.homePath(CurrentUser.get().account().roles(), modules));
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.console.shell;
 
+import java.util.EnumMap;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Actor.Role.ANALYST;
 import static org.chancery.engine.Actor.Role.APPLICANT;
@@ -35,28 +36,14 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
 
     /** One item per page. If two items share a path, the first that matches the user applies. */
     static final List<NavigationItem> ITEMS = List.of(
-            item("city.title", "city", Group.WORK, "map", CITY_OPERATOR),
             item("nav.apply", "apply", Group.WORK, "apply", APPLICANT),
             item("nav.mine", "cases", Group.WORK, "case", APPLICANT),
             item("nav.inbox", "inbox", Group.WORK, "inbox", CLERK, SUPERVISOR),
             item("nav.asked", "inbox", Group.WORK, "inbox", APPLICANT),
-            item("nav.notices", "notices", Group.WORK, "bell", APPLICANT),
             item("nav.cases", "cases", Group.WORK, "case", CLERK, SUPERVISOR, PROCESS_OPERATOR),
             item("nav.cases", "cases", Group.WORK, "case", AUDITOR, DATA_OFFICER, ADMINISTRATOR),
             item("nav.mentions", "mentions", Group.WORK, "comment", CLERK),
             item("nav.erasures", "erasures", Group.WORK, "erase", DATA_OFFICER),
-            item("nav.figures", "figures", Group.SUPERVISION, "chart", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),
-            item("nav.heatmap", "heatmap", Group.SUPERVISION, "heat", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),
-            item(
-                    "nav.insights",
-                    "insights",
-                    Group.SUPERVISION,
-                    "search",
-                    SUPERVISOR,
-                    ANALYST,
-                    PROCESS_OPERATOR,
-                    AUDITOR),
-            item("city.title", "city", Group.SUPERVISION, "map", ANALYST, AUDITOR, ADMINISTRATOR),
             item("nav.substitutions", "substitutions", Group.PERSONAL, "move", CLERK, SUPERVISOR, ADMINISTRATOR),
             item("nav.organisation", "organisation", Group.SUPERVISION, "people", SUPERVISOR, AUDITOR, ADMINISTRATOR),
             item("nav.deadlines", "deadlines", Group.SUPERVISION, "clock", SUPERVISOR),
@@ -70,17 +57,16 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
             item("nav.audit", "audit", Group.TRUST, "shield", AUDITOR, ADMINISTRATOR),
             item("nav.logins", "sign-ins", Group.TRUST, "list", AUDITOR, ADMINISTRATOR),
             item("nav.nodes", "nodes", Group.TRUST, "nodes", AUDITOR, ADMINISTRATOR),
-            item("devices.title", "devices", Group.TRUST, "key", CITY_OPERATOR, AUDITOR, ADMINISTRATOR),
             item("nav.shards", "shards", Group.TRUST, "layers", ADMINISTRATOR),
             item("nav.account", "account", Group.PERSONAL, "key", Role.values()),
             item("nav.verify", "verify", Group.TRUST, "receipt", Role.values()));
 
-    /** The start page for each role. The first entry that matches one of the user's roles applies. */
+    /** The default start page for each role. The first entry that matches one of the user's roles applies. */
     static final List<Map.Entry<Role, String>> HOMES = List.of(
             Map.entry(APPLICANT, "apply"),
-            Map.entry(CITY_OPERATOR, "city"),
+            Map.entry(CITY_OPERATOR, "ledger"),
             Map.entry(CLERK, "inbox"),
-            Map.entry(SUPERVISOR, "figures"),
+            Map.entry(SUPERVISOR, "deadlines"),
             Map.entry(PROCESS_OPERATOR, "incidents"),
             Map.entry(ANALYST, "workbench"),
             Map.entry(DATA_OFFICER, "erasures"),
@@ -101,7 +87,8 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
             list.getElement().setAttribute("aria-labelledby", "nav-" + group);
             shown.stream().filter(item -> item.group() == group).forEach(item -> list.add(new ListItem(link(item))));
             add(name, list);
-        });
+});
+links.forEach((path, link) -> modules.forEach(module -> module.navigationBadge(path).ifPresent(link::add)));
     }
 
     private static NavigationItem item(String key, String path, Group group, String icon, Role... roles) {
@@ -114,14 +101,16 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
                 .filter(item -> !Collections.disjoint(item.roles(), roles))
                 .forEach(item -> byPath.putIfAbsent(item.path(), item));
         return byPath.values().stream()
-                .sorted(Comparator.comparing(NavigationItem::group))
+                .sorted(Comparator.comparing(NavigationItem::group).thenComparing(NavigationItem::order))
                 .toList();
     }
 
-    static String homePath(Set<Role> roles) {
+    static String homePath(Set<Role> roles, List<ConsoleModule> modules) {
+Map<Role, String> replaced = new EnumMap<>(Role.class);
+modules.forEach(module -> replaced.putAll(module.homePages()));
         return HOMES.stream()
                 .filter(home -> roles.contains(home.getKey()))
-                .map(Map.Entry::getValue)
+                .map(home -> replaced.getOrDefault(home.getKey(), home.getValue()))
                 .findFirst()
                 .orElse("ledger");
     }

@@ -7,13 +7,13 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 
 /** Shows the number of unread notifications or mentions. Hidden at zero. */
-class UnreadCountBadge extends Span {
+public class UnreadCountBadge extends Span {
 
     private final transient ToIntFunction<Actor> count;
     private final String messageKey;
 
     /** @param messageKey the message key for the count */
-    UnreadCountBadge(ToIntFunction<Actor> count, String messageKey, UiChangeBroadcaster live) {
+    public UnreadCountBadge(ToIntFunction<Actor> count, String messageKey, UiChangeBroadcaster live) {
         this.count = count;
         this.messageKey = messageKey;
         addClassNames("tag", "unread-count");

@@ -1,5 +1,8 @@
 package org.chancery.console.security;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.springframework.http.MediaType;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -16,7 +19,7 @@ class CrossSiteRequestFilterTest {
     private static final String DEPLOYMENT = "/engine-rest/deployment/create";
 
     private final CrossSiteRequestFilter filter =
-            new CrossSiteRequestFilter(new MessageBundles(List.of("org.chancery.console.messages")));
+            new CrossSiteRequestFilter(new MessageBundles(List.of("org.chancery.console.messages")), List.of(new FeatureApi("/graph", List.of(), List.of(MediaType.valueOf("application/*+json")))));
 
     @Test
     void programsAndTheConsoleItselfPass() throws Exception {
@@ -88,6 +91,17 @@ class CrossSiteRequestFilterTest {
         files.addHeader("Sec-Fetch-Site", "cross-site");
         assertThat(status(files)).isEqualTo(403);
     }
+
+@ParameterizedTest
+@CsvSource({"/graph, application/ld+json, 200", "/graph/a, application/merge-patch+json, 200", "/graph/a, text/plain, 415", "/graph/a, , 415", "/graphs, application/ld+json, 415"})
+void featureAcceptsItsOwnMediaTypesBelowItsOwnRoot(String path, String type, int expected) throws Exception {
+MockHttpServletRequest request = request("POST", path);
+request.setContentType(type);
+
+assertThat(status(request)).isEqualTo(expected);
+assertThat(status(with(request, "Sec-Fetch-Site", "cross-site"))).isEqualTo(403);
+}
+
 
     private static MockHttpServletRequest request(String method, String path) {
         MockHttpServletRequest request = new MockHttpServletRequest(method, path);

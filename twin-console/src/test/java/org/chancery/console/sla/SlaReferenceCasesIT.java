@@ -1,5 +1,6 @@
 package org.chancery.console.sla;
 
+import org.chancery.console.ManuallySetClock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.console.sla.SlaCaseScript.day;
 import static org.chancery.console.sla.SlaCaseScript.end;

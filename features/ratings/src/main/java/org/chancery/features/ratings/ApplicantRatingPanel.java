@@ -1,6 +1,5 @@
 package org.chancery.features.ratings;
 
-import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -22,7 +21,6 @@ import org.chancery.features.ratings.RatingService.Grade;
 import org.chancery.features.ratings.RatingService.Rating;
 
 /** The section of an ended case's page in which the applicant rates it or sees the rating's outcome. */
-@StyleSheet("console/ratings.css")
 class ApplicantRatingPanel extends Section implements ConsoleModule.CasePanel {
 
     private final transient RatingService ratings;

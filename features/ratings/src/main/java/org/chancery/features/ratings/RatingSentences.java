@@ -18,15 +18,15 @@ final class RatingSentences {
 
     static final List<Sentence> ALL = List.of(
             new Sentence(
-                    new SentenceWording("the applicant rates it <grade>", "申请人评价为 <等级>"), true, RatingSentences::rate),
+                    new SentenceWording("the applicant rates it <grade>", "申请人评价为 <等级>"), true, (line, run) -> rate(line, run.driver())),
             new Sentence(
                     new SentenceWording("the rating stands", "评价有效"),
                     false,
-                    (line, driver) -> assertExclusion(Optional.empty(), driver)),
+                    (line, run) -> assertExclusion(Optional.empty(), run.driver())),
             new Sentence(
                     new SentenceWording("the rating is excluded as <ground>", "评价因 <事由> 被剔除"),
                     false,
-                    (line, driver) -> assertExclusion(Optional.of(line.enumArgument(0, Exclusion.class)), driver)));
+                    (line, run) -> assertExclusion(Optional.of(line.enumArgument(0, Exclusion.class)), run.driver())));
 
     private RatingSentences() {}
 

@@ -24,7 +24,7 @@ record RatingsConsoleModule(Engine engine, ErrorMessages errors, ModelTextCache 
     /** Static, because the engine needs it before this module can be created. */
     @Bean
     static ServiceBundleProvider ratingFollowUpService() {
-        return ServiceRatingBundle::bundle;
+        return clock -> List.of(ServiceRatingBundle.bundle(clock));
     }
 
     @Override
@@ -37,6 +37,12 @@ record RatingsConsoleModule(Engine engine, ErrorMessages errors, ModelTextCache 
     public List<PublicLink> publicLinks() {
         return List.of(new PublicLink("rate.public", "ratings"));
     }
+
+@Override
+public List<String> stylesheets() {
+return List.of("ratings.css");
+}
+
 
     @Override
     public List<CasePanel> casePanels() {

@@ -1,6 +1,5 @@
 package org.chancery.features.ratings;
 
-import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -29,7 +28,6 @@ import org.chancery.features.ratings.RatingService.Totals;
 /** Shows the public rating statistics. They are read once per page load, so that no rating is seen as it arrives. */
 @Route(value = "ratings", layout = PublicLayout.class)
 @AnonymousAllowed
-@StyleSheet("console/ratings.css")
 public class RatingsView extends AbstractConsoleView {
 
     public RatingsView(Engine engine, ErrorMessages errors) {

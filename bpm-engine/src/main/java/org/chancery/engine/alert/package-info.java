@@ -1,2 +1,0 @@
-/** City alerts. Each consists of the breach that raised it and the steps that followed (ADR 0052). */
-package org.chancery.engine.alert;

@@ -1,2 +1,0 @@
-/** City cases, which the office opens on its own initiative and whose external tasks the twin executes. */
-package org.chancery.engine.citycases;

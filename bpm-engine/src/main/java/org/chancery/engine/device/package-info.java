@@ -1,2 +1,0 @@
-/** The registry of the city's devices and their keys (ADR 0050). */
-package org.chancery.engine.device;

@@ -1,2 +1,0 @@
-/** The successive households (tenancies) of devices: keys, moves and erasure (ADR 0056). */
-package org.chancery.engine.household;

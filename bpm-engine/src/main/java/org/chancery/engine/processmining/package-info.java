@@ -1,2 +1,0 @@
-/** Process mining on the ledger: the histories of ended cases, their variants and their bottlenecks (ADR 0047). */
-package org.chancery.engine.processmining;

@@ -1,2 +1,0 @@
-/** Counts and durations of cases and steps, compared with their deadlines and targets. */
-package org.chancery.engine.statistics;

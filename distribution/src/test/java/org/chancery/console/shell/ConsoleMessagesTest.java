@@ -1,0 +1,121 @@
+package org.chancery.console.shell;
+
+import org.chancery.docs.MainSources;
+import java.util.Locale;
+import java.io.StringReader;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.ClusterNodeService;
+import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.ErasureService;
+import org.chancery.engine.NotificationService;
+import org.chancery.ledger.LedgerStatus;
+import org.junit.jupiter.api.Test;
+
+/** Covers the console and the installed features. */
+class ConsoleMessagesTest {
+
+private static final Pattern ERROR = Pattern.compile("(?:NotPermitted|AlreadyDone|InvalidInput|Problem)(?:\\.\\w+)?\\(\\s*(?:\"\\w*\",\\s*)?\"([a-z]+\\.[a-z-]+[a-z])\"");
+
+    private static final Pattern KEY = Pattern.compile(
+            "(?:\\bt|getTranslation|\\bitem|NavigationItem|PublicLink|link|button|muted)\\(\\s*(?:nav, )?\"([a-z][A-Za-z.-]+[a-z])\"");
+    private static final Pattern PARAMETER = Pattern.compile("\\{[^}]+}");
+
+    @Test
+    void bothLanguagesHaveTheSameKeysAndParameters() throws IOException {
+        Properties english = bundle("en");
+        Properties chinese = bundle("zh_CN");
+        assertThat(chinese.keySet()).isEqualTo(english.keySet());
+        for (String key : english.stringPropertyNames()) {
+            assertThat(parameters(chinese.getProperty(key))).as(key).isEqualTo(parameters(english.getProperty(key)));
+        }
+    }
+
+@Test
+void everyKeyThatTheCodeNamesExists() throws IOException {
+MessageBundles texts = new MessageBundles(MessageBundles.installed());
+Set<String> keys = new TreeSet<>();
+for (Path file : MainSources.files("java", ".java")) {
+if (MainSources.relativePath(file).matches("(twin-console|features)/.*")) {
+String source = expandTableKeys(Files.readString(file));
+Stream.of(KEY, ERROR).flatMap(pattern -> pattern.matcher(source).results()).forEach(key -> keys.add(key.group(1)));
+}
+}
+
+assertThat(keys).isNotEmpty().filteredOn(key -> texts.find(key, Locale.ENGLISH).isEmpty()).isEmpty();
+}
+
+
+    @Test
+    void everyApiEnumValueHasAText() throws IOException {
+        Properties texts = bundle("en");
+        Stream.of(
+                        keys("status.", CaseService.Status.values()),
+                        keys("role.", Actor.Role.values()),
+                        keys("notification.", NotificationService.Kind.values()),
+                        keys("delivery.", NotificationService.DeliveryStatus.values()),
+                        keys("availability.", EngineAvailability.values()),
+                        keys("erasure.ground.", ErasureService.LegalBasis.values()),
+                        keys("erasure.state.", ErasureService.State.values()),
+                        keys("erasure.despite.", ErasureService.HoldKind.values()),
+                        keys("erasure.hold.", ErasureService.HoldKind.values()),
+                        keys("peer.", LedgerStatus.Role.values()),
+                        keys("nodes.state.", ClusterNodeService.State.values()))
+                .flatMap(List::stream)
+                .forEach(key -> assertThat(texts.containsKey(key)).as(key).isTrue());
+    }
+
+    /** MessageFormat would drop a straight apostrophe from a text with parameters. */
+    @Test
+    void noTextHasAStraightApostrophe() throws IOException {
+        for (String language : List.of("en", "zh_CN")) {
+            bundle(language)
+                    .forEach((key, text) ->
+                            assertThat((String) text).as((String) key).doesNotContain("'"));
+        }
+    }
+
+    private static List<String> keys(String prefix, Object[] values) {
+        return Stream.of(values).map(value -> prefix + value).toList();
+    }
+
+    /** Rewrites each argument of {@link DataTable#translated} as a call that {@link #KEY} matches. */
+    private static String expandTableKeys(String source) {
+        return Pattern.compile("DataTable\\.translated\\(([^)]*)\\)")
+                .matcher(source)
+                .replaceAll(call -> call.group(1).replaceAll("\"[^\"]*\"", " t($0)"));
+    }
+
+
+    private static Set<String> parameters(String text) {
+        Set<String> found = new TreeSet<>();
+        Matcher parameters = PARAMETER.matcher(text);
+        while (parameters.find()) {
+            found.add(parameters.group());
+        }
+        return found;
+    }
+
+
+private static Properties bundle(String language) throws IOException {
+Properties texts = new Properties();
+for (Path file : MainSources.files("resources", "messages_" + language + ".properties")) {
+if (MainSources.relativePath(file).matches("features/.*|.*/console/.*")) {
+texts.load(new StringReader(Files.readString(file)));
+}
+}
+return texts;
+}
+}

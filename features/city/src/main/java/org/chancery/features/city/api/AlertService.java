@@ -1,0 +1,166 @@
+package org.chancery.features.city.api;
+
+import org.chancery.engine.Actor;
+import org.chancery.engine.Command;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Manages alerts raised by the city's rules and the operators' responses (ADR 0052). Each step is a ledger record that
+ * identifies its actor. Users with {@linkplain CityServices#requireReadAccess read access} can query alerts; city
+ * operators can change them.
+ *
+ * <p>A reason is permanently public and has the same length limit as {@linkplain CaseCertificationService#propose the
+ * reason for a deviation}. An unacknowledged alert is escalated once, after 5 minutes, 15 minutes, 1 hour or 4 hours,
+ * depending on its priority.
+ */
+public interface AlertService {
+
+    /** Maximum number of members listed in an alert. */
+    int MAX_MEMBERS = 100;
+
+    /** Maximum length of a subject or member id. */
+    int MAX_ID_LENGTH = 512;
+
+    /**
+     * Returns the alerts active at a given time, in their state at that time, most urgent first.
+     *
+     * @param moment empty for now
+     */
+    List<Alert> listActive(Actor actor, Optional<Instant> moment);
+
+    Alert get(Actor actor, String id);
+
+    /** Returns an alert's full history, oldest first. */
+    List<HistoryEntry> history(Actor actor, String id);
+
+    /**
+     * Returns the active alerts that need this user's attention, most urgent first; empty unless the user is a city
+     * operator. An escalated alert pages every other operator until one acknowledges it. An assigned alert pages its
+     * assignee until they acknowledge it. Silenced alerts are omitted.
+     */
+    List<Callout> callouts(Actor actor);
+
+    /**
+     * Acknowledges an alert, which stops automatic escalation.
+     *
+     * @param reason may be empty
+     */
+    @Command("alerts.acknowledge")
+    void acknowledge(Actor operator, String id, String reason);
+
+    /** @param person the id of a city operator @param reason may be empty */
+    @Command("alerts.assign")
+    void assign(Actor operator, String id, String person, String reason);
+
+    /**
+     * Raises the alert's priority by one level and requires a new acknowledgement.
+     *
+     * @param reason must not identify a person
+     */
+    @Command("alerts.escalate")
+    void escalate(Actor operator, String id, String reason);
+
+    /**
+     * Silences an alert for up to a week. While silenced it neither escalates nor opens a case, even if it clears and
+     * is raised again.
+     */
+    @Command("alerts.silence")
+    void silence(Actor operator, String id, Instant until, String reason);
+
+    /**
+     * Opens a case, with the alert's location and evidence, for an alert that has no case or whose last case has ended.
+     * If a case of the same service and subject is open, the alert is linked to it instead.
+     *
+     * @param reason optional for the twin
+     * @return the record id; the case number is available from the alert
+     * @throws EngineException.AlreadyDone if the alert has a case; for the twin, until {@link Alert#nextCase}
+     */
+    @Command("alerts.open-case")
+    String openCase(Actor operator, String id, String reason);
+
+    /**
+     * Raises an alert. Restricted to {@link Actor#TWIN}.
+     *
+     * @return the alert id
+     * @throws EngineException.AlreadyDone if an alert with this rule and subject is active
+     */
+    @Command("alerts.raise")
+    String raise(Actor twin, Breach breach);
+
+    /** Adds further devices that are in breach. Restricted to the twin. */
+    @Command("alerts.add-members")
+    void addMembers(Actor twin, String id, List<String> members);
+
+    /**
+     * Clears an alert. Restricted to the twin.
+     *
+     * @param recovered true if readings show recovery, false if readings are missing
+     */
+    @Command("alerts.clear")
+    void clear(Actor twin, String id, boolean recovered);
+
+    /**
+     * The data from which an {@link Alert} is created.
+     *
+     * @param service the service for a case opened from the alert
+     * @param caseSubject the subject of that case
+     */
+    record Breach(
+            String rule,
+            String subject,
+            List<String> members,
+            int priority,
+            double value,
+            double threshold,
+            String evidence,
+            String service,
+            String caseSubject) {}
+
+    enum State {
+        RAISED,
+        ACKNOWLEDGED,
+        SILENCED,
+        CLEARED
+    }
+
+    /**
+     * @param rule a code such as {@code congestion}; its message key is {@code alert.rule.CODE}
+     * @param subject the affected entity
+     * @param members the devices whose breaches are grouped in the alert
+     * @param priority 1 (most urgent) to 4
+     * @param escalations the number of escalations
+     * @param value the measured value that was compared with {@code threshold}
+     * @param evidence SHA-256 (base64url) of the content in the twin's {@code evidence} store
+     * @param caseNumber the number of its latest case
+     * @param nextCase if the alert is active and that case has ended, the earliest time at which the twin may open
+     *     another. The delay starts at 15 minutes and doubles with each case, up to four hours. Operators need not
+     *     wait.
+     */
+    record Alert(
+            String id,
+            String rule,
+            String subject,
+            List<String> members,
+            int priority,
+            State state,
+            int escalations,
+            Instant raised,
+            double value,
+            double threshold,
+            String evidence,
+            Optional<String> assignee,
+            Optional<Instant> silencedUntil,
+            Optional<String> caseNumber,
+            Optional<Instant> nextCase) {}
+
+    /**
+     * @param transition a transition such as {@code alert-raised}; its message key is {@code act.TRANSITION}
+     * @param by a person id, or the twin's id
+     */
+    record HistoryEntry(String transition, Instant at, String by, String reason) {}
+
+    /** @param cause the escalation or assignment that requires attention */
+    record Callout(String alert, HistoryEntry cause) {}
+}

@@ -1,0 +1,189 @@
+package org.chancery.features.city.console.dashboard;
+
+import org.chancery.console.shell.Widgets;
+import org.chancery.console.shell.ActionButton;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.NativeButton;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.engine.CaseCertificationService;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.engine.EngineException;
+import org.chancery.features.city.twin.CityVocabulary;
+
+/** A row of buttons for the operator's actions on the selected item. Each replaces the row with its form. */
+class CityActionBar extends Div {
+
+    private static final int MANUAL_PRIORITY = 3;
+
+    /**
+     * @param key identifies the action's messages
+     * @param form creates the form when the button is pressed
+     */
+    record Action(String key, Supplier<Form> form) {}
+
+    /** @param fields all are required, except a {@link #optionalReasonField} */
+    record Form(List<LabelledField> fields, Runnable onSubmit) {}
+
+    private final transient CityContext context;
+    private final Div outcome = new Div();
+    private final Div buttons = Widgets.box("city-buttons");
+    private final Div form = Widgets.box("city-form");
+    private transient List<Action> offered = List.of();
+
+    CityActionBar(CityContext context) {
+        this.context = context;
+        addClassName("city-acts");
+        add(outcome, buttons, form);
+    }
+
+    /** An open form stays even if its button is removed; the engine rejects the action if it is too late. */
+    void setActions(List<Action> actions) {
+        boolean same = actions.stream()
+                .map(Action::key)
+                .toList()
+                .equals(offered.stream().map(Action::key).toList());
+        offered = actions;
+        if (same) {
+            return;
+        }
+        if (actions.isEmpty()) {
+            closeForm();
+        }
+        getElement().setAttribute("data-key", actions.isEmpty() ? "" : "form");
+        buttons.removeAll();
+        for (int i = 0; i < actions.size(); i++) {
+            int index = i;
+            String key = actions.get(i).key();
+            NativeButton button =
+                    actionButton("city-act-" + key, "city.act." + key, () -> openForm(offered.get(index)));
+            button.setClassName("primary", key.equals("acknowledge"));
+            buttons.add(button);
+        }
+    }
+
+    private void openForm(Action action) {
+        Form actionForm = action.form().get();
+        outcome.removeAll();
+        NativeButton confirm =
+                actionButton("city-confirm", "city.act." + action.key(), () -> submit(action, actionForm));
+        confirm.addClassName("primary");
+        NativeButton cancel = actionButton("city-cancel", "city.act.cancel", () -> {
+            closeForm();
+            getElement().executeJs("document.getElementById($0)?.focus()", "city-act-" + action.key());
+        });
+        buttons.setVisible(false);
+        form.removeAll();
+        form.add(new H3(context.formatter().t("city.act." + action.key())));
+        actionForm.fields().forEach(form::add);
+        form.add(Widgets.box("city-buttons", confirm, cancel));
+        actionForm.fields().getFirst().inputElement().executeJs("this.focus()");
+    }
+
+    private void submit(Action action, Form filled) {
+        outcome.removeAll();
+        filled.fields().forEach(field -> field.inputElement().setAttribute("aria-invalid", "" + isMissing(field)));
+        Optional<LabelledField> empty =
+                filled.fields().stream().filter(CityActionBar::isMissing).findFirst();
+        if (empty.isPresent()) {
+            outcome.add(MessageBanner.problem(context.formatter().t("city.act.unfilled"), ""));
+            empty.get().inputElement().executeJs("this.focus()");
+            return;
+        }
+        MessageBanner banner;
+        try {
+            filled.onSubmit().run();
+            closeForm();
+            banner = MessageBanner.done(context.formatter().t("city.act." + action.key() + ".done"), "");
+        } catch (EngineException error) {
+            banner = context.errorBanner(error); // the form retains its input
+        }
+        outcome.add(banner);
+        banner.getElement().setAttribute("tabindex", "-1").executeJs("this.focus()");
+        context.onChange().run();
+    }
+
+    private static boolean isMissing(LabelledField field) {
+        return field.value().isEmpty() && !"false".equals(field.inputElement().getAttribute("aria-required"));
+    }
+
+    private void closeForm() {
+        form.removeAll();
+        buttons.setVisible(true);
+    }
+
+    private NativeButton actionButton(String id, String key, Runnable onClick) {
+        return new ActionButton(id, context.formatter().t(key), onClick);
+    }
+
+    /** @param text the initial text */
+    static LabelledField reasonField(CityFormatter formatter, String text) {
+        return createReasonField(formatter, "city.act.reason", text);
+    }
+
+    /** Creates a reason field that may be left empty. */
+    static LabelledField optionalReasonField(CityFormatter formatter) {
+        LabelledField optionalField = createReasonField(formatter, "city.act.reason.optional", "");
+        optionalField.inputElement().setAttribute("aria-required", "false");
+        return optionalField;
+    }
+
+    private static LabelledField createReasonField(CityFormatter formatter, String label, String text) {
+        String hint = formatter.t(
+                "city.act.reason.hint",
+                CaseCertificationService.MIN_REASON_LENGTH,
+                CaseCertificationService.MAX_REASON_LENGTH);
+        return LabelledField.reasonInput("city-reason", formatter.t(label), hint, text, typed -> {});
+    }
+
+    /**
+     * Returns the action that opens a case for an entity, if a service covers its type.
+     *
+     * @param initialReason the result of a plan comparison, used as the initial reason; may be empty
+     */
+    static Optional<Action> openCaseAction(CityContext context, MapFeature feature, String initialReason) {
+        CityFormatter formatter = context.formatter();
+        String service = feature.hasType(CityVocabulary.CORRIDOR)
+                ? "ctt"
+                : feature.hasType(CityVocabulary.DISTRICT) ? "cte" : feature.isDevice() ? "iot" : "";
+        return Optional.of(service)
+                .filter(Predicate.not(String::isEmpty))
+                .map(known -> new Action(initialReason.isEmpty() ? "open" : "choose", () -> {
+                    LabelledField reason = reasonField(formatter, initialReason);
+                    String key = UUID.randomUUID()
+                            .toString(); // idempotency key: a retry after an unknown outcome opens no second case
+                    return new Form(
+                            List.of(reason),
+                            () -> context.engine()
+                                    .service(CityCaseService.class)
+                                    .open(
+                                            context.actor(),
+                                            service,
+                                            Map.of(
+                                                    CityCaseService.SUBJECT,
+                                                    feature.id(),
+                                                    "alert",
+                                                    "",
+                                                    "evidence",
+                                                    "",
+                                                    "rule",
+                                                    "manual",
+                                                    "priority",
+                                                    MANUAL_PRIORITY,
+                                                    "value",
+                                                    feature.trustedValue().orElse(0.0),
+                                                    "threshold",
+                                                    0.0,
+                                                    "reason",
+                                                    reason.value()),
+                                            key));
+                }));
+    }
+}

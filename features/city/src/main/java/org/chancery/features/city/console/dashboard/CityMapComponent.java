@@ -1,0 +1,133 @@
+package org.chancery.features.city.console.dashboard;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
+import org.chancery.features.city.api.AlertService.Alert;
+import org.chancery.features.city.twin.CityVocabulary;
+
+/** The map. The server sends its settings and a few pins; the browser fetches shapes and grades itself. */
+class CityMapComponent extends ClientRenderedComponent {
+
+    /** Limit per kind of pin; the table lists everything. */
+    private static final int MAX_PINS = 60;
+
+    /** Number of most urgent alerts that get a text label. */
+    private static final int LABELLED_ALERTS = 4;
+
+    /** @param row the index among pins of the same kind at the same position */
+    record Pin(String kind, String id, List<Double> place, String sign, String text, String tone, int row) {}
+
+    CityMapComponent(Supplier<CityViewLocation> location) {
+        super("stage");
+        getElement()
+                .addEventListener("city-choose", event -> {
+                    String id = event.getEventData().path("event.detail.id").asString("");
+                    CityViewLocation current = location.get();
+                    (switch (event.getEventData().path("event.detail.kind").asString("")) {
+                                case "alert" -> current.withSelection(Param.ALERT, id);
+                                case "case" -> current.withSelection(Param.CASE, id);
+                                case "table" -> current.asTable();
+                                default -> current.withSelection(Param.ENTITY, id);
+                            })
+                            .navigate();
+                })
+                .addEventData("event.detail.kind")
+                .addEventData("event.detail.id");
+        getElement()
+                .addEventListener(
+                        "city-leave",
+                        event -> location.get().without(Param.VIEW).navigate());
+        // A wall display has no user input. This request extends its login, up to chancery.login.max-lifetime.
+        getElement().addEventListener("city-stay", event -> {});
+    }
+
+    void show(CityViewModel view, Optional<String> subject) {
+        CityViewLocation location = view.location();
+        CityMapSnapshot snapshot = view.snapshot();
+        Map<String, Object> labels = new HashMap<>(view.formatter().clientSettings());
+        Stream.of("map", "loading", "unable", "table", "lost", "larger", "smaller", "whole")
+                .forEach(key -> labels.put(key, view.t("city.stage." + key)));
+        Map<String, Object> all = new HashMap<>(Map.of(
+                "words", labels,
+                "grades",
+                        Stream.of(ConditionGrade.values())
+                                .map(grade -> view.formatter().grade(location.layer(), grade))
+                                .toList(),
+                "layer", location.layer().key(),
+                "at", view.situation().asOf().map(Instant::toString).orElse(""),
+                "flat", location.get(Param.MAP).equals("2d"),
+                "wall", location.isWall(),
+                "hidden", location.isTable(),
+                "survey", snapshot.time().toString()));
+        all.put("pins", pins(view));
+        all.put("key", subject.orElse(""));
+        all.put(
+                "geometry",
+                subject.flatMap(snapshot::feature)
+                        .flatMap(MapFeature::place)
+                        .map(GeoJsonBuilder::geometry)
+                        .orElse(Map.of()));
+        sendState(all);
+    }
+
+    private static List<Pin> pins(CityViewModel view) {
+        PinCollector pins = new PinCollector(view.snapshot(), new ArrayList<>());
+        MapLayer layer = view.location().layer();
+        view.snapshot()
+                .ofType(CityVocabulary.DISTRICT)
+                .limit(MAX_PINS)
+                .forEach(feature -> pins.add(
+                        "district",
+                        feature.id(),
+                        feature.id(),
+                        "",
+                        view.formatter().name(feature),
+                        ""));
+        if (layer == MapLayer.AIR) {
+            view.snapshot()
+                    .ofType(CityVocabulary.AIR_STATION)
+                    .limit(MAX_PINS)
+                    .forEach(feature -> feature.trustedValue()
+                            .ifPresent(aqi ->
+                                    pins.add("amount", feature.id(), feature.id(), "", "" + Math.round(aqi), "")));
+        }
+        view.situation().cases().stream()
+                .limit(MAX_PINS)
+                .forEach(open -> pins.add(
+                        "case", open.number(), open.subject(), "", layer == MapLayer.CASES ? open.number() : "", ""));
+        List<Alert> alerts = view.situation().alerts();
+        for (int rank = 0; rank < Math.min(MAX_PINS, alerts.size()); rank++) {
+            Alert alert = alerts.get(rank);
+            String text = rank < LABELLED_ALERTS ? view.formatter().rule(alert) : "";
+            pins.add(
+                    "alert",
+                    alert.id(),
+                    alert.subject(),
+                    view.t("city.priority", alert.priority()),
+                    text,
+                    CityViewModel.tone(alert));
+        }
+        return pins.all();
+    }
+
+    private record PinCollector(CityMapSnapshot snapshot, List<Pin> all) {
+
+        void add(String kind, String id, String subject, String sign, String text, String tone) {
+            snapshot.feature(subject).flatMap(MapFeature::place).ifPresent(geometry -> {
+                List<Double> place =
+                        GeoJsonBuilder.position(geometry.getCentroid().getCoordinate());
+                long row = all.stream()
+                        .filter(pin -> pin.kind().equals(kind) && pin.place().equals(place))
+                        .count();
+                all.add(new Pin(kind, id, place, sign, text, tone, (int) row));
+            });
+        }
+    }
+}

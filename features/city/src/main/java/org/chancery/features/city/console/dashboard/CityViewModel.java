@@ -1,0 +1,141 @@
+package org.chancery.features.city.console.dashboard;
+
+import org.chancery.console.shell.Widgets;
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
+import java.time.Instant;
+import java.util.stream.Stream;
+import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
+import org.chancery.features.city.api.AlertService;
+import org.chancery.features.city.api.AlertService.Alert;
+import org.chancery.features.city.api.CityCaseService.CityCase;
+
+/** The data from which the city view is rendered, with factories for shared elements. */
+record CityViewModel(CitySituation situation, CityViewLocation location, CityFormatter formatter) {
+
+    CityMapSnapshot snapshot() {
+        return situation.snapshot();
+    }
+
+    String t(String key, Object... parameters) {
+        return formatter.t(key, parameters);
+    }
+
+    String name(String id) {
+        return formatter.name(snapshot(), id);
+    }
+
+    String formatTime(Instant at) {
+        return formatter.shortTime(at, situation.time());
+    }
+
+    static UnorderedList list(Stream<? extends Component> items) {
+        UnorderedList list = new UnorderedList(items.map(ListItem::new).toArray(ListItem[]::new));
+        list.setClassName("city-list");
+        return list;
+    }
+
+    static Anchor link(CityViewLocation location, String text) {
+        return new Anchor(location.href(), text);
+    }
+
+    Anchor entityLink(String id) {
+        return link(location.withSelection(Param.ENTITY, id), name(id));
+    }
+
+    Anchor caseLink(String number) {
+        Anchor link = link(location.withSelection(Param.CASE, number), number);
+        link.setClassName("case-number");
+        return link;
+    }
+
+    /** Returns the grade's map marker and label. */
+    Span gradeBadge(MapLayer layer, ConditionGrade grade) {
+        Span badge = Widgets.span("city-grade", formatter.grade(layer, grade));
+        badge.getElement().setAttribute("data-layer", layer.key()).setAttribute("data-grade", grade.digit());
+        return badge;
+    }
+
+    /** Returns an empty element if the grade would only repeat the type. */
+    Span gradeBadge(MapFeature feature) {
+        MapLayer layer = MapLayer.forType(feature.type());
+        boolean informative = layer != MapLayer.PARCELS
+                && (feature.grade() != ConditionGrade.PLAIN || feature.entity().isPersonal());
+        return informative ? gradeBadge(layer, feature.grade()) : new Span();
+    }
+
+    Span priorityBadge(Alert alert) {
+        Span badge = Widgets.span("city-priority", t("city.priority", alert.priority()));
+        badge.getElement().setAttribute("data-tone", tone(alert));
+        return badge;
+    }
+
+    /** Returns the alert's style. Alerts that are being handled are muted. */
+    static String tone(Alert alert) {
+        return alert.state() != AlertService.State.RAISED ? "quiet" : alert.priority() <= 2 ? "urgent" : "usual";
+    }
+
+    String stateLabel(Alert alert) {
+        return formatter.label("city.alert.", alert.state());
+    }
+
+    /** Shows why the alert needs the user's attention; empty if it does not. */
+    Span attentionBadge(Alert alert) {
+        return situation
+                .attentionRequest(alert)
+                .map(cause -> warningBadge("bell", t("city.call." + cause.transition(), formatter.person(cause.by()))))
+                .orElseGet(Span::new);
+    }
+
+    /** Shows the due time of the case's step; empty if the step has none of its own. */
+    Span dueLabel(CityCase cityCase) {
+        return cityCase.due()
+                .map(due -> cityCase.isOverdue(situation.time())
+                        ? warningBadge("late", t("due.since", formatter.shortMinute(due, situation.time())))
+                        : Widgets.span("hint", t("due.by", formatter.shortMinute(due, situation.time()))))
+                .orElseGet(Span::new);
+    }
+
+    private static Span warningBadge(String icon, String text) {
+        Span badge = Widgets.span("city-bad", text);
+        badge.getElement().setAttribute("data-icon", icon);
+        return badge;
+    }
+
+    Anchor listEntry(Alert alert) {
+        return listEntry(
+                Param.ALERT,
+                alert.id(),
+                priorityBadge(alert),
+                formatter.rule(alert),
+                name(alert.subject()),
+                formatTime(alert.raised()) + " · " + stateLabel(alert),
+                attentionBadge(alert));
+    }
+
+    Anchor listEntry(CityCase cityCase) {
+        Span badge = new Span();
+        badge.getElement().setAttribute("data-icon", "case");
+        return listEntry(
+                Param.CASE,
+                cityCase.number(),
+                badge,
+                name(cityCase.subject()),
+                formatter.service(cityCase),
+                formatter.currentSteps(cityCase),
+                dueLabel(cityCase));
+    }
+
+    private Anchor listEntry(Param kind, String id, Span badge, String title, String second, String third, Span last) {
+        Anchor line = new Anchor(
+                location.withSelection(kind, id).href(),
+                badge,
+                Widgets.box("city-line-text", Widgets.span("city-line-title", title), new Span(second), Widgets.span("hint", third), last));
+        line.setClassName("city-line");
+        line.getElement().setAttribute("data-" + kind.key(), id).setAttribute(DiffingContainer.KEY, id);
+        return line;
+    }
+}

@@ -1,0 +1,18 @@
+package org.chancery.features.city.console.households;
+
+import org.chancery.console.erasures.ErasureCertificateController;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.chancery.engine.Engine;
+import org.chancery.features.city.api.HouseholdService;
+/** Serves the certificates of households' erasures. */
+@RestController
+record HouseholdCertificateController(Engine engine) {
+
+    @GetMapping("/receipts/erasures/households/{id}")
+    ResponseEntity<byte[]> certificate(@PathVariable String id) {
+        return ErasureCertificateController.download(id, engine.service(HouseholdService.class)::certificate);
+    }
+}

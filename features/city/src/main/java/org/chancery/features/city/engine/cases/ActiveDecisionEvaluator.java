@@ -1,0 +1,56 @@
+package org.chancery.features.city.engine.cases;
+
+import org.chancery.engine.DecisionResult;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
+import org.chancery.engine.conformance.DmnDecision;
+import org.chancery.engine.gate.RecordDigests;
+import org.operaton.bpm.engine.RepositoryService;
+import org.operaton.bpm.engine.repository.DecisionDefinition;
+
+/** Evaluates the latest version of a decision and caches its parsed file. Thread-safe. */
+final class ActiveDecisionEvaluator {
+
+    private record LoadedDecision(String definitionId, int version, String sha256, DmnDecision table) {}
+
+    private final Map<String, LoadedDecision> cache = new ConcurrentHashMap<>();
+    private final RepositoryService repository;
+
+    ActiveDecisionEvaluator(RepositoryService repository) {
+        this.repository = repository;
+    }
+
+    DecisionResult evaluate(String key, Map<String, Object> inputs) {
+        DecisionDefinition latest = repository
+                .createDecisionDefinitionQuery()
+                .decisionDefinitionKey(key)
+                .withoutTenantId()
+                .latestVersion()
+                .singleResult();
+        if (latest == null) {
+            throw new EngineException.NotFound("decision", key);
+        }
+        LoadedDecision loaded = cache.compute(
+                key,
+                (unused, cached) ->
+                        cached != null && cached.definitionId().equals(latest.getId()) ? cached : load(latest));
+        return new StandaloneDecisionEvaluator(loaded.table(), inputs).evaluate(loaded.version(), loaded.sha256());
+    }
+
+    private LoadedDecision load(DecisionDefinition definition) {
+        try (InputStream in = repository.getDecisionModel(definition.getId())) {
+            byte[] file = in.readAllBytes();
+            DmnDecision table = Optional.ofNullable(DmnDecision.read(file).get(definition.getKey()))
+                    .orElseThrow(() -> new EngineException.NotFound("decision", definition.getKey()));
+            return new LoadedDecision(definition.getId(), definition.getVersion(), RecordDigests.hash(file), table);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

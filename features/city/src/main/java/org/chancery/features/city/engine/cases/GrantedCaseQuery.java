@@ -1,0 +1,55 @@
+package org.chancery.features.city.engine.cases;
+
+import org.chancery.engine.Actor;
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.chancery.engine.CaseService.Status;
+import org.chancery.features.city.api.CityCaseService.Grant;
+import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.model.TemplateHandler;
+import org.chancery.engine.persistence.CaseHistoryService;
+import org.chancery.engine.persistence.Jdbc;
+
+/** Queries what closed cases have granted. */
+record GrantedCaseQuery(Connection connection, DeploymentResourceCache files) {
+
+    private record ClosedCase(String number, String service, String root, String definition, Instant at) {}
+
+    List<Grant> findSince(Instant since, Set<String> facts, int limit) {
+        return Jdbc.query(
+                        connection,
+                        "select NUMBER_, SERVICE_, ROOT_ID_, DEFINITION_ID_, ENDED_AT_ from CH_CASE where ENDED_AT_ >= ?"
+                                + " and STATUS_ in (?, ?) and APPLICANT_ <> ? order by ENDED_AT_ limit ?",
+                        row -> new ClosedCase(
+                                row.getString(1),
+                                row.getString(2),
+                                row.getString(3),
+                                row.getString(4),
+                                Instant.ofEpochMilli(row.getLong(5))),
+                        since,
+                        Status.GRANTED,
+                        Status.GRANTED_IN_PART,
+                        Actor.TWIN.personId(),
+                        limit)
+                .stream()
+                .map(closed -> toGrant(closed, facts))
+                .toList();
+    }
+
+    private Grant toGrant(ClosedCase closed, Set<String> facts) {
+        Map<String, String> texts = CaseHistoryService.findTextVariables(connection, closed.root());
+        Map<String, String> issued = new TreeMap<>();
+        for (TemplateHandler template :
+                files.process(closed.definition()).templates().values()) {
+            if (template instanceof TemplateHandler.Issue issue && texts.containsKey(issue.numberIn())) {
+                issued.put(issue.register(), texts.get(issue.numberIn()));
+            }
+        }
+        texts.keySet().retainAll(facts);
+        return new Grant(closed.number(), closed.service(), closed.at(), issued, texts);
+    }
+}

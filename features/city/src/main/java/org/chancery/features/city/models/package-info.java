@@ -1,0 +1,2 @@
+/** The city's public services. */
+package org.chancery.features.city.models;

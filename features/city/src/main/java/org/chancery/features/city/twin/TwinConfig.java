@@ -1,0 +1,50 @@
+package org.chancery.features.city.twin;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.ZoneId;
+import java.util.Optional;
+
+/**
+ * @param directory the twin's data directory on this node; all of it can be rebuilt from the ledger, except a generated
+ *     broker certificate
+ * @param clock the engine's clock
+ * @param ingest the settings for receiving device messages
+ * @param zone the office's time zone, used for the hours in rule tables
+ * @param simulation empty for a real city
+ * @param notificationPolicy the allowed recipients of NGSI-LD notifications
+ */
+public record TwinConfig(
+        Path directory,
+        Clock clock,
+        IngestConfig ingest,
+        ZoneId zone,
+        Optional<SimulationSetup> simulation,
+        NgsiService.NotificationPolicy notificationPolicy) {
+
+    public TwinConfig(Path directory, Clock clock) {
+        this(
+                directory,
+                clock,
+                IngestConfig.DEFAULT,
+                ZoneId.of("Asia/Shanghai"),
+                Optional.empty(),
+                NgsiService.NotificationPolicy.NONE);
+    }
+
+    public TwinConfig withIngest(IngestConfig newIngest) {
+        return new TwinConfig(directory, clock, newIngest, zone, simulation, notificationPolicy);
+    }
+
+    public TwinConfig withZone(ZoneId newZone) {
+        return new TwinConfig(directory, clock, ingest, newZone, simulation, notificationPolicy);
+    }
+
+    public TwinConfig withSimulation(SimulationSetup setup) {
+        return new TwinConfig(directory, clock, ingest, zone, Optional.of(setup), notificationPolicy);
+    }
+
+    public TwinConfig withNotificationPolicy(NgsiService.NotificationPolicy policy) {
+        return new TwinConfig(directory, clock, ingest, zone, simulation, policy);
+    }
+}

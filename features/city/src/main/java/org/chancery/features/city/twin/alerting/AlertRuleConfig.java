@@ -1,0 +1,84 @@
+package org.chancery.features.city.twin.alerting;
+
+import java.time.Duration;
+import java.util.Map;
+import org.chancery.rules.AlertThreshold;
+import org.chancery.features.city.twin.AlertEvidence;
+
+/**
+ * The settings of one rule for one device type, from a decision table row.
+ *
+ * @param attribute empty for a rule about the device itself
+ * @param maxIndividualAlerts the number of devices that get individual alerts; beyond it, they are grouped by district
+ * @param fromHour inclusive, in the office's time zone; the range may wrap around midnight
+ */
+record AlertRuleConfig(
+        AlertRule rule,
+        String attribute,
+        AlertThreshold threshold,
+        int priority,
+        boolean opensCase,
+        int maxIndividualAlerts,
+        int fromHour,
+        int untilHour,
+        AlertEvidence.DecisionRef source) {
+
+    /** The upper limit on the cases that one outage can open at once, whatever the table says. */
+    private static final int INDIVIDUAL_ALERT_LIMIT = 100;
+
+    /** @throws IllegalArgumentException if the row is invalid */
+    static AlertRuleConfig of(AlertCaseType service, AlertEvidence.DecisionRef source) {
+        Map<String, Object> cells = source.outputs();
+        AlertRule rule = AlertRule.of(cell(cells, "rule", String.class))
+                .filter(known -> known.service() == service)
+                .orElseThrow(() -> new IllegalArgumentException("this table has no rule " + cells.get("rule")));
+        String attribute = rule.attributes().isEmpty() ? "" : cell(cells, "attribute", String.class);
+        if (!rule.attributes().isEmpty() && !rule.attributes().contains(attribute)) {
+            throw new IllegalArgumentException("attribute must be one of " + rule.attributes());
+        }
+        boolean perDevice = service == AlertCaseType.IOT;
+        return new AlertRuleConfig(
+                rule,
+                attribute,
+                new AlertThreshold(
+                        rule.measure(),
+                        cell(cells, "raiseAt", Number.class).doubleValue(),
+                        cell(cells, "clearAt", Number.class).doubleValue(),
+                        durationCell(cells, "windowSeconds"),
+                        durationCell(cells, "debounceSeconds"),
+                        durationCell(cells, "silenceSeconds")),
+                intCell(cells, "priority", 1, 4),
+                cell(cells, "opensCase", Boolean.class),
+                perDevice ? intCell(cells, "mostAtOnce", 0, INDIVIDUAL_ALERT_LIMIT) : Integer.MAX_VALUE,
+                perDevice ? intCell(cells, "fromHour", 0, 24) : 0,
+                perDevice ? intCell(cells, "untilHour", 0, 24) : 24,
+                source);
+    }
+
+    boolean isAllDay() {
+        return untilHour - fromHour == 24;
+    }
+
+    boolean covers(int hour) {
+        return fromHour <= untilHour ? fromHour <= hour && hour < untilHour : fromHour <= hour || hour < untilHour;
+    }
+
+    private static Duration durationCell(Map<String, Object> cells, String name) {
+        return Duration.ofSeconds(intCell(cells, name, 0, (int) AlertThreshold.MAX_DURATION.toSeconds()));
+    }
+
+    private static int intCell(Map<String, Object> cells, String name, int min, int max) {
+        double number = cell(cells, name, Number.class).doubleValue();
+        if (number != Math.rint(number) || number < min || number > max) {
+            throw new IllegalArgumentException(name + " must be a whole number from " + min + " to " + max);
+        }
+        return (int) number;
+    }
+
+    private static <T> T cell(Map<String, Object> cells, String name, Class<T> type) {
+        if (!type.isInstance(cells.get(name))) {
+            throw new IllegalArgumentException(name + " is missing or not a " + type.getSimpleName());
+        }
+        return type.cast(cells.get(name));
+    }
+}

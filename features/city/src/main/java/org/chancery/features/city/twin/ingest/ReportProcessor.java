@@ -1,0 +1,134 @@
+package org.chancery.features.city.twin.ingest;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.chancery.features.city.twin.IngestConfig;
+import org.chancery.features.city.twin.IngestFault;
+import org.chancery.features.city.twin.ReadingQuality;
+import org.chancery.features.city.twin.SensorReading;
+import org.chancery.features.city.twin.TwinEvent;
+import org.chancery.features.city.twin.TwinReadModel;
+import org.chancery.features.city.twin.ingest.DeviceKeyCache.EnrolledDevice;
+import org.chancery.features.city.twin.ingest.IngestQueue.Delivery;
+import org.chancery.features.city.twin.quality.ReadingQualityAssessor;
+
+/** Converts authenticated reports to readings. Not thread-safe; valid only while this node leads. */
+final class ReportProcessor {
+
+    private static final Pattern ATTRIBUTE_NAME = Pattern.compile("(?!id$|type$)[A-Za-z][A-Za-z0-9_]{0,39}");
+    private static final int MAX_ATTRIBUTES = 32;
+    private static final int MAX_TEXT_LENGTH = 200;
+
+    private final TwinReadModel readModel;
+    private final FaultAggregator faults;
+    private final ClockSkewDetector skewDetector;
+    private final SequenceTracker sequences;
+    private final ReadingQualityAssessor assessor;
+    private final Map<String, Set<String>> attributes = new HashMap<>();
+
+    ReportProcessor(TwinReadModel readModel, FaultAggregator faults, IngestConfig config) {
+        this.readModel = readModel;
+        this.faults = faults;
+        this.skewDetector = new ClockSkewDetector(config.skew());
+        this.sequences = new SequenceTracker(
+                readModel,
+                faults,
+                config.broker() instanceof IngestConfig.Embedded ? IngestFault.Kind.REPLAY : IngestFault.Kind.REPEATED);
+        this.assessor = new ReadingQualityAssessor(readModel.now());
+    }
+
+    /** Records that the twin itself has delayed messages until now. */
+    void markDelayedUntil(Instant now) {
+        skewDetector.markDelayedUntil(now);
+    }
+
+    void onClockMessage(EnrolledDevice device, DeviceMessage clock, Delivery delivery) {
+        skewDetector.onClockMessage(device, clock, delivery.arrivedAt());
+    }
+
+    /** Returns the report's readings, not yet {@linkplain #assess assessed}; empty if it is invalid or a duplicate. */
+    List<SensorReading> toReadings(EnrolledDevice device, DeviceMessage report, Delivery delivery) {
+        if (readModel
+                .now()
+                .entity(device.id())
+                .isEmpty()) { // without an entity, it is unknown whether the data is personal
+            faults.record(device.id(), IngestFault.Kind.UNKNOWN_DEVICE, 1, Map.of("why", "not-described"));
+            return List.of();
+        }
+        Map<String, Object> values = report.content().orElse(Map.of());
+        if (report.number() < 1
+                || report.number() >= SequenceTracker.NUMBERS_PER_KEY
+                || !acceptValues(device.id(), values)) {
+            faults.record(
+                    device.id(),
+                    IngestFault.Kind.MALFORMED,
+                    1,
+                    Map.of("why", "values", "number", "" + report.number()));
+            return List.of();
+        }
+        if (!sequences.accept(device, report.number(), delivery)) {
+            return List.of();
+        }
+        ReadingQuality quality =
+                skewDetector.classify(device, report, delivery.arrivedAt(), sequences.isInOrder(device, report.time()));
+        if (!quality.isTimely()) {
+            Duration ahead = Duration.between(delivery.arrivedAt(), report.time());
+            IngestFault.Kind kind =
+                    quality == ReadingQuality.LATE ? IngestFault.Kind.LATE : IngestFault.Kind.CLOCK_SHIFT;
+            faults.record(device.id(), kind, 1, Map.of("seconds", "" + ahead.toSeconds()));
+        }
+        List<SensorReading> readings = new ArrayList<>(values.size());
+        values.forEach((attribute, value) -> readings.add(new SensorReading(
+                device.id(),
+                attribute,
+                report.time(),
+                value instanceof Number number ? (Object) number.doubleValue() : value,
+                SequenceTracker.sequence(device, report.number()),
+                quality)));
+        return readings;
+    }
+
+    List<SensorReading> assess(List<SensorReading> readings) {
+        return assessor.assess(readings);
+    }
+
+    /** See {@link SequenceTracker#sequenceMarkers}. */
+    List<TwinEvent> sequenceMarkers(List<SensorReading> assessed) {
+        return sequences.sequenceMarkers(assessed);
+    }
+
+    /** Validates values and limits the attributes per device, since each uses memory on every node permanently. */
+    private boolean acceptValues(String device, Map<String, Object> values) {
+        if (values.isEmpty() || !values.values().stream().allMatch(ReportProcessor::isValidValue)) {
+            return false;
+        }
+        Set<String> known = attributes.computeIfAbsent(
+                device, id -> new HashSet<>(readModel.now().reported(id).keySet()));
+        if (known.containsAll(values.keySet())) {
+            return true;
+        }
+        Set<String> all = new HashSet<>(known);
+        all.addAll(values.keySet());
+        return all.size() <= MAX_ATTRIBUTES
+                && values.keySet().stream().allMatch(ATTRIBUTE_NAME.asMatchPredicate())
+                && known.addAll(all);
+    }
+
+    private static boolean isValidValue(Object value) {
+        return value instanceof Number number && Double.isFinite(number.doubleValue())
+                || value instanceof String text
+                        && text.length() <= MAX_TEXT_LENGTH
+                        && text.codePoints().allMatch(ReportProcessor::isPrintable);
+    }
+
+    private static boolean isPrintable(int character) {
+        return !Character.isISOControl(character) && Character.getType(character) != Character.SURROGATE;
+    }
+}

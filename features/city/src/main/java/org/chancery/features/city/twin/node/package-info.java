@@ -1,0 +1,2 @@
+/** Assembles and starts the twin on a node. */
+package org.chancery.features.city.twin.node;

@@ -1,0 +1,102 @@
+package org.chancery.features.city.twin.quality;
+
+import java.time.Duration;
+import org.chancery.features.city.twin.ReadingQuality;
+import org.chancery.features.city.twin.SensorReading;
+
+/** The assessment state of one attribute of one device. Times are device times in milliseconds. */
+final class SeriesQualityState {
+
+    /** Fewer equal values count as coincidence, however far apart they are. */
+    private static final int MIN_EQUAL_VALUES = 6;
+
+    /** The time constant of the moving average that detects drift. */
+    private static final double DRIFT_MILLIS = Duration.ofHours(3).toMillis();
+
+    /** Limits the weight of one reading after a long silence. */
+    private static final long MAX_STEP_MILLIS = Duration.ofHours(1).toMillis();
+
+    private final QualityProfile profile;
+    private double value = Double.NaN;
+    private long at;
+    private long step;
+    private long equalSince;
+    private long equalCount;
+    private long idleAt;
+    private double meanExcess;
+    private ReadingQuality quality = ReadingQuality.TRUSTED;
+
+    SeriesQualityState(QualityProfile profile) {
+        this.profile = profile;
+    }
+
+    /** Resumes from a reading assessed by another node or an earlier run, so a suspicion survives failover. */
+    void resume(SensorReading last, double number) {
+        record(last.at().toEpochMilli(), number);
+        quality = last.quality();
+        if (quality == ReadingQuality.STUCK) {
+            equalSince -= profile.frozenAfter().toMillis();
+            equalCount = MIN_EQUAL_VALUES;
+        }
+    }
+
+    void record(long time, double number) {
+        boolean first = Double.isNaN(value);
+        step = first ? 0 : Math.clamp(time - at, 0, MAX_STEP_MILLIS);
+        if (number == value) {
+            equalCount++;
+        } else {
+            equalCount = 1;
+            equalSince = time;
+        }
+        if (number == 0) {
+            idleAt = time;
+        }
+        value = number;
+        at = time;
+    }
+
+    boolean isFrozen() {
+        return equalCount >= MIN_EQUAL_VALUES
+                && at - equalSince >= profile.frozenAfter().toMillis();
+    }
+
+    /** Returns whether the value has been non-zero for at least the freeze duration. */
+    boolean hasBeenActive() {
+        return value > 0 && at - idleAt >= profile.frozenAfter().toMillis();
+    }
+
+    /**
+     * Adds the last value's deviation from its neighbours to the moving average. A drift ends at half the tolerance.
+     *
+     * @return whether the series is drifting
+     */
+    boolean updateDrift(double excess, double tolerance) {
+        boolean drifting = quality == ReadingQuality.DRIFTING;
+        if (drifting && meanExcess == 0) {
+            meanExcess = Math.copySign(tolerance, excess); // resumed
+        }
+        meanExcess += (excess - meanExcess) * (1 - Math.exp(-step / DRIFT_MILLIS));
+        return Math.abs(meanExcess) > (drifting ? tolerance / 2 : tolerance);
+    }
+
+    boolean hasValueNear(long time, long millis) {
+        return !Double.isNaN(value) && Math.abs(time - at) <= millis;
+    }
+
+    QualityProfile profile() {
+        return profile;
+    }
+
+    double value() {
+        return value;
+    }
+
+    ReadingQuality quality() {
+        return quality;
+    }
+
+    void setQuality(ReadingQuality verdict) {
+        quality = verdict;
+    }
+}

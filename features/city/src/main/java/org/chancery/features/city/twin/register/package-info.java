@@ -1,0 +1,2 @@
+/** Imports the companies and licences from granted cases into the twin. */
+package org.chancery.features.city.twin.register;

@@ -1,0 +1,141 @@
+package org.chancery.features.city.twin.simulation;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.DeviceUplink.Report;
+import org.chancery.features.city.twin.FaultInjection;
+import org.chancery.features.city.twin.SimulationSetup;
+import org.chancery.features.city.twin.TrafficForecastService;
+import org.chancery.features.city.twin.TwinConfig;
+import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
+
+/**
+ * One simulated city. Its {@link DeviceSimulator} starts with the first step, and restarts with the next if SUMO fails.
+ * Thread-safe.
+ */
+public final class CitySimulation implements AutoCloseable {
+
+    public static final Duration RUSH_HOUR_DURATION = Duration.ofSeconds(TrafficDemand.RUSH_SECONDS);
+
+    final SimulationSetup setup;
+    final Clock clock;
+
+    private final Path directory;
+    private final ZoneId zone;
+    private final Optional<SumoLauncher> sumo;
+    private final DeviceFaultInjector faults = new DeviceFaultInjector();
+    private final TrafficForecaster forecaster = new TrafficForecaster();
+    private final List<CityEntity> entities;
+    private DeviceSimulator devices;
+    private boolean closed;
+
+    /** @param sumo empty to play the recording */
+    CitySimulation(SimulationSetup setup, TwinConfig config, Optional<SumoLauncher> sumo) {
+        this.setup = setup;
+        this.directory = config.directory().resolve("simulation");
+        this.clock = config.clock();
+        this.zone = config.zone();
+        this.sumo = sumo;
+        this.entities = CityGenerator.generate(setup.seed(), setup.sensors());
+    }
+
+    public static CitySimulation of(SimulationSetup setup, TwinConfig config) {
+        return new CitySimulation(setup, config, SumoLauncher.find());
+    }
+
+    List<CityEntity> entities() {
+        return entities;
+    }
+
+    public TrafficForecastService.Source source() {
+        return sumo.isPresent() ? TrafficForecastService.Source.SIMULATION : TrafficForecastService.Source.RECORDING;
+    }
+
+    /** Starts the simulation unless it is already running. */
+    synchronized void start(DeviceSimulator.InitialState initial) {
+        if (devices != null) {
+            return;
+        }
+        if (closed) {
+            throw new IllegalStateException("This simulation was closed");
+        }
+        try {
+            TrafficModel traffic = sumo.isEmpty()
+                    ? new RecordedTraffic()
+                    : SumoTraffic.start(
+                            SumoNetwork.build(sumo.get(), directory),
+                            TrafficDemand.of(setup.seed(), setup.congested()));
+            devices = new DeviceSimulator(setup.seed(), entities, traffic, faults, initial.createdAt());
+            devices.resume(initial);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    public synchronized List<Report> step() {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+        start(new DeviceSimulator.InitialState(now, device -> Map.of()));
+        try {
+            return devices.step(now.atZone(zone));
+        } catch (RuntimeException e) {
+            stop();
+            throw e;
+        }
+    }
+
+    public Optional<String> applyCommand(String device, String attribute, String value) {
+        Optional<String> offline = Optional.of("offline");
+        try {
+            return ifRunning(it -> it.applyCommand(device, attribute, value)).orElse(offline);
+        } catch (UncheckedIOException e) {
+            return offline; // the next step hits the same failure and reports it
+        }
+    }
+
+    public List<Trip> trips() {
+        return ifRunning(it -> it.traffic.trips()).orElse(List.of());
+    }
+
+    public AutoCloseable inject(FaultInjection fault) {
+        return faults.inject(fault);
+    }
+
+    boolean isReplayed(String device) {
+        return faults.isActive(new FaultInjection.Replayed(device));
+    }
+
+    /** Compares the plans. The simulation is blocked only while its state is saved. */
+    public List<TrafficForecastService.Outcome> compare(Duration horizon) {
+        return forecaster.compare(file -> ifRunning(it -> it.traffic.save(file)).flatMap(saved -> saved), horizon);
+    }
+
+    private synchronized <T> Optional<T> ifRunning(Function<DeviceSimulator, T> action) {
+        return Optional.ofNullable(devices).map(action);
+    }
+
+    /** Stops the simulation until the next step. */
+    synchronized void stop() {
+        if (devices != null) {
+            devices.traffic.close();
+            devices = null;
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        forecaster.close();
+        stop();
+    }
+}

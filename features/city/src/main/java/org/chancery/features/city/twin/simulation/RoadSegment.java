@@ -1,0 +1,94 @@
+package org.chancery.features.city.twin.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.chancery.features.city.twin.CityVocabulary;
+
+/** A one-way road between two adjacent junctions. */
+record RoadSegment(RoadJunction from, RoadJunction to) {
+
+    static final List<RoadSegment> ALL = createAll();
+
+    private static List<RoadSegment> createAll() {
+        List<RoadSegment> roads = new ArrayList<>();
+        for (int street = 1; street < RoadJunction.LAST; street++) {
+            for (int i = 0; i < RoadJunction.LAST; i++) {
+                RoadSegment east = new RoadSegment(new RoadJunction(i, street), new RoadJunction(i + 1, street));
+                RoadSegment north = new RoadSegment(new RoadJunction(street, i), new RoadJunction(street, i + 1));
+                roads.addAll(List.of(east, east.reverse(), north, north.reverse()));
+            }
+        }
+        return List.copyOf(roads);
+    }
+
+    /** Returns a name such as {@code A3B3}, which is also the SUMO edge id. */
+    String name() {
+        return from.name() + to.name();
+    }
+
+    String id() {
+        return CityVocabulary.id(CityVocabulary.ROAD, name());
+    }
+
+    RoadSegment reverse() {
+        return new RoadSegment(to, from);
+    }
+
+    /** @param turn the turn at the end of this road: {@code r} right, {@code l} left, {@code s} straight on */
+    RoadSegment next(char turn) {
+        int east = to.column() - from.column();
+        int north = to.row() - from.row();
+        return new RoadSegment(
+                to,
+                switch (turn) {
+                    case 'r' -> new RoadJunction(to.column() + north, to.row() - east);
+                    case 'l' -> new RoadJunction(to.column() - north, to.row() + east);
+                    default -> new RoadJunction(to.column() + east, to.row() + north);
+                });
+    }
+
+    /** Returns the SUMO ids of the general traffic lanes. The corridor also has a kerb lane, number 0. */
+    List<String> lanes() {
+        return isOnCorridor() ? List.of(name() + "_1", name() + "_2") : List.of(name() + "_0");
+    }
+
+    boolean isEastWest() {
+        return from.row() == to.row();
+    }
+
+    boolean isOnCorridor() {
+        return from.isOnCorridor() && to.isOnCorridor();
+    }
+
+    /** Returns whether traffic enters the corridor on this road. */
+    boolean isEntry() {
+        return isOnCorridor() && !from.hasSignal();
+    }
+
+    /** Returns whether this road has a detector. */
+    boolean hasDetector() {
+        return to.hasSignal() || isOnCorridor();
+    }
+
+    /** Returns the speed limit in km/h. */
+    int speedLimit() {
+        return isOnCorridor() ? 60 : 50;
+    }
+
+    double lengthMetres() {
+        return from.position().distance(to.position());
+    }
+
+    /** Returns the end-to-end travel time at the speed limit. */
+    double freeFlowSeconds() {
+        return lengthMetres() * 3.6 / speedLimit();
+    }
+
+    /**
+     * @param fraction the fraction of the road's length
+     * @param offset metres to the right of the centre line
+     */
+    LocalPoint pointAt(double fraction, double offset) {
+        return from.position().interpolate(to.position(), fraction).offsetRight(from.position(), to.position(), offset);
+    }
+}

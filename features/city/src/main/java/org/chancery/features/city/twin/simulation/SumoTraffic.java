@@ -1,0 +1,112 @@
+package org.chancery.features.city.twin.simulation;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
+import org.chancery.features.city.twin.simulation.SimulatedCity.TripType;
+import org.chancery.features.city.twin.simulation.TraciClient.Command;
+import org.chancery.features.city.twin.simulation.TraciClient.Domain;
+import org.chancery.features.city.twin.simulation.TrafficDemand.Departure;
+import org.locationtech.jts.geom.Coordinate;
+
+/** Traffic simulated by SUMO, as measured by the roadside devices. */
+final class SumoTraffic implements TrafficModel {
+
+    private final SumoRun run;
+    private final Map<String, TrafficDetector> detectors = TrafficDetector.createAll();
+
+    private SumoTraffic(SumoRun run) {
+        this.run = run;
+    }
+
+    static SumoTraffic start(SumoNetwork network, TrafficDemand demand) throws IOException {
+        SumoTraffic traffic = new SumoTraffic(SumoRun.start(network, demand));
+        try {
+            traffic.set(StreetGenerator.BUS_LINE, "normal");
+            for (int i = 0; i < TrafficDemand.WARM_UP_SECONDS; i++) {
+                traffic.step();
+            }
+            return traffic;
+        } catch (RuntimeException e) {
+            traffic.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void step() {
+        run.step();
+        if (run.second() % TrafficDetector.SAMPLE_SECONDS == 0) {
+            List<Command> queries = new ArrayList<>();
+            detectors.values().forEach(it -> it.addQueries(queries));
+            TraciClient.Values results = run.sumo.send(queries);
+            detectors.values().forEach(it -> it.sample(results, run));
+        }
+    }
+
+    @Override
+    public Map<String, Object> reading(String device) {
+        if (TrafficControls.has(device)) {
+            return Map.of(
+                    TrafficControls.attribute(device),
+                    TrafficControls.read(run.sumo, List.of(device)).get(device));
+        }
+        return detectors.containsKey(device)
+                ? detectors.get(device).reading()
+                : readBus(StreetGenerator.FLEET.indexOf(device));
+    }
+
+    /** Returns a bus's values. Between trips, and while waiting to enter the city, it is stationary at a terminus. */
+    private Map<String, Object> readBus(int index) {
+        Optional<Departure> trip = run.activeTrips().stream()
+                .filter(it -> it.type() == TripType.BUS && TrafficDemand.fleetIndex(it) == index)
+                .findFirst();
+        if (trip.isEmpty()) {
+            return positionValues(TrafficDemand.terminus(index, run.second()).position(), 0);
+        }
+        List<RoadSegment> roads = trip.get().route().roads();
+        TraciClient.Values results = run.sumo.send(List.of(
+                Domain.VEHICLE.get(TraciClient.SPEED, trip.get().vehicle()),
+                Domain.VEHICLE.get(TraciClient.POSITION, trip.get().vehicle())));
+        double speed = results.nextNumber();
+        return speed < 0
+                ? positionValues(roads.getFirst().from().position(), 0)
+                : positionValues(results.nextPoint(), speed * 3.6);
+    }
+
+    private static Map<String, Object> positionValues(LocalPoint point, double speed) {
+        Coordinate coordinate = point.toWgs84();
+        return Map.of(
+                CityVocabulary.LONGITUDE,
+                coordinate.x,
+                CityVocabulary.LATITUDE,
+                coordinate.y,
+                CityVocabulary.SPEED,
+                SensorNoise.round(speed, 1));
+    }
+
+    @Override
+    public Optional<String> set(String device, String value) {
+        run.applySettings(Map.of(device, value));
+        return Optional.empty();
+    }
+
+    @Override
+    public List<Trip> trips() {
+        return run.trips();
+    }
+
+    @Override
+    public Optional<SumoRun.Snapshot> save(String file) {
+        return Optional.of(run.save(file));
+    }
+
+    @Override
+    public void close() {
+        run.close();
+    }
+}

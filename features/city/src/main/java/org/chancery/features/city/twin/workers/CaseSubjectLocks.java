@@ -1,0 +1,55 @@
+package org.chancery.features.city.twin.workers;
+
+import org.chancery.engine.Actor;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.twin.TwinEvent;
+import org.chancery.features.city.twin.TwinJournal;
+import org.chancery.features.city.twin.TwinReadModel;
+
+/**
+ * Prevents two cases from acting on the same corridor, district or device. The first case holds the lock until it ends,
+ * for any reason. Locks are stored in the journal, so they survive failover. Thread-safe.
+ */
+final class CaseSubjectLocks {
+
+    private static final String COLLECTION = "holds";
+
+    private final TwinJournal journal;
+    private final TwinReadModel readModel;
+    private final CityCaseService cityCases;
+
+    CaseSubjectLocks(TwinJournal journal, TwinReadModel readModel, CityCaseService cityCases) {
+        this.journal = journal;
+        this.readModel = readModel;
+        this.cityCases = cityCases;
+    }
+
+    /**
+     * Locks the job's subject for its case, or returns true if another case holds the lock.
+     *
+     * @param concern the kind of action on the subject; cases with different concerns do not block each other
+     */
+    synchronized boolean acquireOrDetectConflict(String concern, TwinJobContext context) {
+        String key = concern + " " + context.subject();
+        Optional<String> holder = readModel.document(COLLECTION, key);
+        if (holder.filter(context.caseNumber()::equals).isPresent()) {
+            return false;
+        }
+        if (holder.flatMap(this::findStartTime).isPresent()) {
+            return true;
+        }
+        journal.append(List.of(new TwinEvent.DocumentStored(COLLECTION, key, Optional.of(context.caseNumber()))));
+        return false;
+    }
+
+    /** Returns a case's start time; empty if it has ended. */
+    Optional<Instant> findStartTime(String number) {
+        return cityCases.cases(Actor.TWIN, Optional.empty()).stream()
+                .filter(open -> open.number().equals(number))
+                .map(CityCaseService.CityCase::started)
+                .findFirst();
+    }
+}

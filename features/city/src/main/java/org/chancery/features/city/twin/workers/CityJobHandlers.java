@@ -1,0 +1,56 @@
+package org.chancery.features.city.twin.workers;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.chancery.features.city.api.CityCaseService.Job;
+import org.chancery.features.city.api.CityServices;
+import org.chancery.features.city.twin.DeviceCommandService;
+import org.chancery.features.city.twin.KnowledgeGraph;
+import org.chancery.features.city.twin.TrafficForecastService;
+import org.chancery.features.city.twin.TwinJournal;
+import org.chancery.features.city.twin.TwinReadModel;
+
+/**
+ * The twin's job handlers for the services {@code ctt}, {@code cte} and {@code iot} (ADR 0053). Handlers only measure
+ * and act. Decisions belong in the models, where witnesses can check them.
+ */
+public record CityJobHandlers(
+        TwinJournal journal,
+        TwinReadModel readModel,
+        KnowledgeGraph graph,
+        DeviceCommandService commands,
+        TrafficForecastService forecasts,
+        Clock clock) {
+
+    private record NamedHandler(String topic, Function<TwinJobContext, Map<String, Object>> action)
+            implements TwinJobHandler {
+
+        @Override
+        public Map<String, Object> handle(Job job) {
+            return action.apply(new TwinJobContext(job));
+        }
+    }
+
+    public List<TwinJobHandler> createAll(CityServices services) {
+        CaseSubjectLocks locks = new CaseSubjectLocks(journal, readModel, services.cityCases());
+        DeviceCommandIssuer issuer = new DeviceCommandIssuer(journal, readModel, commands);
+        TrafficPlanHandler plans = new TrafficPlanHandler(graph, forecasts, issuer);
+        CorridorTrafficHandler traffic = new CorridorTrafficHandler(readModel, locks, issuer, plans, clock);
+        AirQualityHandler air = new AirQualityHandler(readModel, locks, issuer, clock);
+        EquipmentInspectionHandler equipment = new EquipmentInspectionHandler(readModel, locks, services, clock);
+        return List.of(
+                new NamedHandler("twin-corridor", traffic::read),
+                new NamedHandler("twin-what-if", plans::compare),
+                new NamedHandler("twin-plan", plans::apply),
+                new NamedHandler("twin-take-back", plans::revert),
+                new NamedHandler("twin-travel-effect", traffic::measureEffect),
+                new NamedHandler("twin-air", air::read),
+                new NamedHandler("twin-post", new PollutionMeasureHandler(readModel, graph, issuer)::issueNext),
+                new NamedHandler("twin-air-effect", air::measureEffect),
+                new NamedHandler("twin-inspection", equipment::openInspections),
+                new NamedHandler("twin-device", equipment::read),
+                new NamedHandler("twin-device-check", equipment::check));
+    }
+}

@@ -1,0 +1,123 @@
+package org.chancery.features.city.twin.workers;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.DeviceCommand;
+import org.chancery.features.city.twin.KnowledgeGraph;
+import org.chancery.features.city.twin.TrafficForecastService;
+import org.chancery.features.city.twin.TrafficForecastService.Outcome;
+import org.chancery.features.city.twin.TrafficForecastService.Plan;
+import org.chancery.features.city.twin.workers.DeviceCommandIssuer.DesiredSetting;
+
+/** Compares and applies traffic plans for a corridor. {@code NONE} is the normal state. */
+record TrafficPlanHandler(KnowledgeGraph graph, TrafficForecastService forecasts, DeviceCommandIssuer commands) {
+
+    /** The setting of one device type, by default and from a given plan upwards. */
+    private record Control(String type, String attribute, String defaultValue, Plan firstPlan, String value) {
+
+        DesiredSetting settingFor(String device, Plan plan) {
+            boolean active = plan.compareTo(firstPlan) >= 0;
+            return new DesiredSetting(device, attribute, active ? value : defaultValue, !active);
+        }
+    }
+
+    private static final String TRIPS_FORMAT = "%.0f (%+.0f%%) · %.0f (%+.1f%%) · %.0f";
+
+    private static final List<Control> CONTROLS = List.of(
+            new Control(CityVocabulary.SIGNAL, CityVocabulary.PROGRAMME, "normal", Plan.A, "peak"),
+            new Control(CityVocabulary.BUS_LINE, CityVocabulary.SERVICE, "normal", Plan.B, "priority"),
+            new Control(CityVocabulary.SIGN, CityVocabulary.MESSAGE, "blank", Plan.C, "divert"));
+
+    /**
+     * Forecasts each plan. Returns a display line ({@code tripsC}) and, in per cent, the saving along the corridor
+     * ({@code gainC}), the cost across it ({@code riseC}) and the advantage over each lesser plan ({@code leadCA}).
+     * {@code effectWithout} is published next to the effect measured later.
+     */
+    Map<String, Object> compare(TwinJobContext context) {
+        List<Outcome> outcomes = forecasts.compare(context.subject(), context.duration("horizon"));
+        if (outcomes.size() != Plan.values().length || !outcomes.stream().allMatch(TrafficPlanHandler::isComparable)) {
+            Map<String, Object> variables = new HashMap<>(Map.of("forecast", "none"));
+            variables.put("effectWithout", null); // clear the stale value of an earlier comparison
+            return variables;
+        }
+        Outcome baseline = outcomes.getFirst();
+        Map<String, Object> variables =
+                new HashMap<>(Map.of("forecast", "made", "effectWithout", TwinJobContext.round(baseline.corridor())));
+        variables.put(
+                "tripsNone",
+                String.format(
+                        Locale.ROOT, "%.0f · %.0f · %.0f", baseline.corridor(), baseline.cross(), baseline.bus()));
+        for (Outcome outcome : outcomes.subList(1, outcomes.size())) {
+            double gain = percentSaved(baseline.corridor(), outcome.corridor(), baseline);
+            double rise = TwinJobContext.round(100 * outcome.cross() / baseline.cross() - 100);
+            variables.put("gain" + outcome.plan(), gain);
+            variables.put("rise" + outcome.plan(), rise);
+            variables.put(
+                    "trips" + outcome.plan(),
+                    String.format(
+                            Locale.ROOT,
+                            TRIPS_FORMAT,
+                            outcome.corridor(),
+                            -gain,
+                            outcome.cross(),
+                            rise,
+                            outcome.bus()));
+            for (Outcome lesser : outcomes.subList(1, outcome.plan().ordinal())) {
+                variables.put(
+                        "lead" + outcome.plan() + lesser.plan(),
+                        percentSaved(lesser.corridor(), outcome.corridor(), baseline));
+            }
+        }
+        return variables;
+    }
+
+    private static double percentSaved(double from, double to, Outcome baseline) {
+        return TwinJobContext.round(100 * (from - to) / baseline.corridor());
+    }
+
+    private static boolean isComparable(Outcome outcome) {
+        return outcome.corridor() > 0 && outcome.cross() > 0;
+    }
+
+    Map<String, Object> apply(TwinJobContext context) {
+        List<DeviceCommand> issued = switchTo(context, Plan.valueOf(context.requireText("plan")));
+        Map<String, Object> variables = commands.recordResults(context, issued, false);
+        variables.put(
+                "signalsFailed",
+                issued.stream()
+                        .filter(command -> DeviceCommandIssuer.hasFailed(command)
+                                && command.attribute().equals(CityVocabulary.PROGRAMME))
+                        .count());
+        return variables;
+    }
+
+    Map<String, Object> revert(TwinJobContext context) {
+        return commands.recordResults(context, switchTo(context, Plan.NONE), true);
+    }
+
+    /** Returns whether any device on the corridor may be out of its normal state, due to any case. */
+    boolean hasActiveMeasures(TwinJobContext context) {
+        return !requiredSettings(context, graph.findAffected(context.subject()), Plan.NONE)
+                .isEmpty();
+    }
+
+    private List<DeviceCommand> switchTo(TwinJobContext context, Plan plan) {
+        Map<String, List<String>> affected = graph.findAffected(context.subject());
+        if (affected.getOrDefault(CityVocabulary.SIGNAL, List.of()).isEmpty()) {
+            throw new IllegalStateException("the twin knows no signal on this corridor");
+        }
+        return commands.issue(context, requiredSettings(context, affected, plan));
+    }
+
+    private List<DesiredSetting> requiredSettings(
+            TwinJobContext context, Map<String, List<String>> affected, Plan plan) {
+        return CONTROLS.stream()
+                .flatMap(control -> affected.getOrDefault(control.type(), List.of()).stream()
+                        .map(device -> control.settingFor(device, plan)))
+                .filter(setting -> commands.isNeeded(context, setting))
+                .toList();
+    }
+}

@@ -1,0 +1,201 @@
+package org.chancery.features.city.console.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.DeviceCommand;
+import org.chancery.features.city.twin.DigitalTwin;
+import org.chancery.features.city.twin.ReadingQuality;
+import org.chancery.features.city.twin.SensorReading;
+import org.chancery.features.city.twin.TwinFixture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.GeometryFactory;
+import org.locationtech.jts.geom.Polygon;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+
+/** Tests the city data supplied to the map. */
+class CityMapSnapshotTest {
+
+    private static final Instant NOW = Instant.parse("2026-11-23T09:00:00Z");
+    private static final Clock CLOCK = Clock.fixed(NOW, ZoneOffset.UTC);
+    private static final GeometryFactory GEOMETRY = new GeometryFactory();
+    private static final CityEntity ROAD = CityEntity.of(CityVocabulary.ROAD, "r");
+
+    @TempDir
+    Path directory;
+
+    private TwinFixture twin;
+    private CityMapSnapshotCache snapshots;
+
+    @BeforeEach
+    void start() {
+        twin = TwinFixture.start(directory, CLOCK);
+        DigitalTwin stub = (DigitalTwin) Proxy.newProxyInstance(
+                DigitalTwin.class.getClassLoader(),
+                new Class<?>[] {DigitalTwin.class},
+                (it, mirror, given) -> twin.readModel((Actor) given[0]));
+        snapshots = new CityMapSnapshotCache(
+                new StaticListableBeanFactory(Map.of("twin", stub)).getBeanProvider(DigitalTwin.class), CLOCK);
+    }
+
+    @AfterEach
+    void stop() {
+        twin.close();
+    }
+
+    @Test
+    void roadConditionFollowsTrustedRecentDetectors() {
+        List<CityEntity> three = Stream.of("honest", "spoofed", "gone")
+                .map(name -> device(CityVocabulary.DETECTOR, name)
+                        .withRelationship(CityVocabulary.OBSERVES, List.of(ROAD.id())))
+                .toList();
+        twin.describe(Stream.concat(Stream.of(ROAD), three.stream()).toList());
+        twin.append(
+                new SensorReading(three.get(0).id(), CityVocabulary.OCCUPANCY, NOW, 8.0, 1, ReadingQuality.TRUSTED),
+                new SensorReading(
+                        three.get(1).id(), CityVocabulary.OCCUPANCY, NOW, 99.0, 1, ReadingQuality.NEIGHBOURS_DISAGREE),
+                new SensorReading(
+                        three.get(2).id(),
+                        CityVocabulary.OCCUPANCY,
+                        NOW.minusSeconds(181),
+                        99.0,
+                        1,
+                        ReadingQuality.TRUSTED));
+
+        assertThat(three)
+                .map(one -> grade(one, NOW))
+                .containsExactly(ConditionGrade.LOW, ConditionGrade.DOUBTED, ConditionGrade.SILENT);
+        assertThat(grade(ROAD, NOW)).isEqualTo(ConditionGrade.LOW);
+        assertThat(grade(ROAD, NOW.plusSeconds(181))).isEqualTo(ConditionGrade.SILENT);
+    }
+
+    @Test
+    void orderThatWasNotAppliedShowsUntilTheDeviceReportsWhatWasDesired() {
+        CityEntity signal = device(CityVocabulary.SIGNAL, "s");
+        twin.describe(List.of(signal));
+        twin.append(
+                new SensorReading(
+                        signal.id(),
+                        CityVocabulary.PROGRAMME,
+                        NOW.minusSeconds(1),
+                        "normal",
+                        1,
+                        ReadingQuality.TRUSTED),
+                new DeviceCommand(
+                        "o",
+                        "CTT-1",
+                        signal.id(),
+                        CityVocabulary.PROGRAMME,
+                        "peak",
+                        DeviceCommand.Stage.NOT_APPLIED,
+                        NOW,
+                        "refused"));
+        assertThat(grade(signal, NOW)).isEqualTo(ConditionGrade.HIGHEST);
+
+        twin.append(new SensorReading(signal.id(), CityVocabulary.PROGRAMME, NOW, "peak", 2, ReadingQuality.TRUSTED));
+        assertThat(grade(signal, NOW)).isNotEqualTo(ConditionGrade.HIGHEST);
+    }
+
+    @Test
+    void districtConditionAndTotalsUseTrustedReadings() {
+        CityEntity district = CityEntity.of(CityVocabulary.DISTRICT, "d");
+        CityEntity station = device(CityVocabulary.AIR_STATION, "a")
+                .withRelationship(CityVocabulary.IN_DISTRICT, List.of(district.id()));
+        List<CityEntity> meters = Stream.of("sound", "stuck", "silent")
+                .map(name -> device(CityVocabulary.METER, name))
+                .toList();
+        twin.describe(
+                Stream.concat(Stream.of(district, station), meters.stream()).toList());
+        twin.append(
+                new SensorReading(station.id(), CityVocabulary.AQI, NOW, 230.0, 1, ReadingQuality.TRUSTED),
+                new SensorReading(meters.get(0).id(), CityVocabulary.POWER, NOW, 12.0, 1, ReadingQuality.TRUSTED),
+                new SensorReading(meters.get(1).id(), CityVocabulary.POWER, NOW, 99.0, 1, ReadingQuality.STUCK));
+        CityMapSnapshot.Totals totals = snapshot(NOW).totals();
+
+        assertThat(snapshot(NOW).inLayer(MapLayer.AIR))
+                .map(MapFeature::grade)
+                .containsExactly(ConditionGrade.HIGHEST, ConditionGrade.HIGHEST);
+        assertThat(totals.air().map(MapFeature::id)).contains(district.id());
+        assertThat(totals.power()).hasValue(12);
+        assertThat(List.of(totals.devices(), totals.silent(), totals.suspect())).containsExactly(4L, 1L, 1L);
+    }
+
+    @Test
+    void selfContainingEntityHasNoLocation() {
+        CityEntity company = CityEntity.of(CityVocabulary.COMPANY, "c");
+        twin.describe(List.of(company.withRelationship(CityVocabulary.IN_BUILDING, List.of(company.id()))));
+
+        assertThat(snapshot(NOW).feature(company.id()).orElseThrow().place()).isEmpty();
+    }
+
+    @Test
+    void onlyGradesThatDifferTravelUnlessTheShapesDoToo() {
+        List<CityEntity> meters = IntStream.range(1000, 1100)
+                .mapToObj(i -> device(CityVocabulary.METER, "" + i))
+                .toList();
+        twin.describe(meters);
+        CityMapSnapshot.LayerData first = snapshot(NOW).layerData(MapLayer.ENERGY);
+        assertThat(snapshots.gradeChanges(first, "")).isEmpty();
+
+        twin.append(new SensorReading(meters.get(42).id(), CityVocabulary.POWER, NOW, 20.0, 1, ReadingQuality.TRUSTED));
+        assertThat(snapshots.gradeChanges(snapshot(NOW).layerData(MapLayer.ENERGY), first.tag()))
+                .contains(Map.of(42, "2"));
+
+        twin.describe(List.of(meters.getFirst().withLocation(GEOMETRY.createPoint(new Coordinate(113.5, 28)))));
+        assertThat(snapshots.gradeChanges(snapshot(NOW).layerData(MapLayer.ENERGY), first.tag()))
+                .isEmpty();
+    }
+
+    @Test
+    void cachedSurveyStillRequiresPermission() {
+        snapshots.get(Actor.TWIN, Optional.empty());
+        Actor citizen = new Actor("p-1", "public", Set.of(Actor.Role.APPLICANT), Set.of());
+
+        assertThatThrownBy(() -> snapshots.get(citizen, Optional.empty()))
+                .isInstanceOf(EngineException.NotPermitted.class);
+    }
+
+    /** RFC 7946, 3.1.6 and 11.2. */
+    @Test
+    void outerRingIsCounterClockwiseWithSixDecimals() {
+        Polygon clockwise = GEOMETRY.createPolygon(new Coordinate[] {
+            new Coordinate(0, 0), new Coordinate(0, 1.23456789), new Coordinate(1, 0), new Coordinate(0, 0)
+        });
+
+        assertThat(GeoJsonBuilder.geometry(clockwise).get("coordinates"))
+                .hasToString("[[[0.0, 0.0], [1.0, 0.0], [0.0, 1.234568], [0.0, 0.0]]]");
+    }
+
+    private static CityEntity device(String type, String name) {
+        return CityEntity.of(type, name)
+                .withProperty(CityVocabulary.PERIOD, 60)
+                .withLocation(GEOMETRY.createPoint(new Coordinate(113, 28)));
+    }
+
+    private CityMapSnapshot snapshot(Instant moment) {
+        return new CityMapSnapshot(twin.readModel().now(), moment);
+    }
+
+    private ConditionGrade grade(CityEntity entity, Instant moment) {
+        return snapshot(moment).feature(entity.id()).orElseThrow().grade();
+    }
+}

@@ -1,0 +1,58 @@
+package org.chancery.features.city.twin;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import java.time.Instant;
+
+/** Dependency rules for the twin. */
+@AnalyzeClasses(packages = "org.chancery.features.city.twin", importOptions = ImportOption.DoNotIncludeTests.class)
+class TwinArchitectureTest {
+
+    @ArchTest
+    static final ArchRule USES_ONLY_PUBLIC_APIS_AND_NO_FRAMEWORK = noClasses()
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(
+                            "org.chancery",
+                            "org.chancery.console..",
+                            "org.chancery.engine.*..",
+                            "org.chancery.ledger.*..",
+                            "org.chancery.processes..", "..city", "..city.console..", "..city.engine..", "..city.models",
+                            "org.operaton..",
+                            "org.springframework..",
+                            "com.vaadin..")
+                    .and(resideOutsideOfPackage("org.chancery.ledger.proof")));
+
+    @ArchTest
+    static final ArchRule JENA_ONLY_IN_RDF = onlyIn("org.apache.jena..", "..twin.rdf");
+
+    @ArchTest
+    static final ArchRule SQL_ONLY_IN_HISTORY = onlyIn("java.sql..", "..twin.history");
+
+    @ArchTest
+    static final ArchRule MQTT_ONLY_IN_INGEST_AND_NGSI = onlyIn("com.hivemq..", "..twin.ingest..", "..twin.ngsi..");
+
+    @ArchTest
+    static final ArchRule NETTY_ONLY_IN_INGEST = onlyIn("io.netty..", "..twin.ingest");
+
+    @ArchTest
+    static final ArchRule CLOCKS_ARE_INJECTED = noClasses()
+            .should()
+            .callMethod(Instant.class, "now")
+            .orShould()
+            .callMethod(System.class, "currentTimeMillis");
+
+    private static ArchRule onlyIn(String library, String... packages) {
+        return noClasses()
+                .that()
+                .resideOutsideOfPackages(packages)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(library);
+    }
+}

@@ -1,0 +1,38 @@
+package org.chancery.features.city.twin.alerting;
+
+import org.chancery.engine.DecisionResult;
+import org.chancery.ledger.Sha256;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
+import org.chancery.engine.conformance.DmnDecision;
+
+/** Evaluates the bundled decision tables as the engine does. */
+final class AlertTablesFixture {
+
+    private static final Map<List<Object>, DecisionResult> CACHE = new ConcurrentHashMap<>();
+
+    private AlertTablesFixture() {}
+
+    static DecisionResult decide(String decision, Map<String, Object> inputs) {
+        return CACHE.computeIfAbsent(List.of(decision, inputs), first -> {
+            String file = file(decision);
+            DmnDecision table =
+                    DmnDecision.read(file.getBytes(StandardCharsets.UTF_8)).get(decision);
+            return new StandaloneDecisionEvaluator(table, inputs).evaluate(1, Sha256.base64Url(file));
+        });
+    }
+
+    static String file(String decision) {
+        try (InputStream in = AlertTablesFixture.class.getResourceAsStream("/decisions/" + decision + ".dmn")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,306 @@
+package org.chancery.features.city.twin.workers;
+
+import org.chancery.ledger.Sha256;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.chancery.features.city.twin.workers.CityJobFixture.CORRIDOR;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.chancery.console.ManuallySetClock;
+import org.chancery.engine.Actor;
+import org.chancery.engine.CaseService;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.api.CityCaseService.Effect;
+import org.chancery.features.city.api.CityCaseService.Job;
+import org.chancery.features.city.api.CityServices;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.UserTaskService;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.node.EngineNode;
+import org.chancery.ledger.ConformanceChecker;
+import org.chancery.ledger.ConformanceFinding;
+import org.chancery.features.city.models.CityServiceBundles;
+import org.chancery.rules.TestCalendar;
+import org.chancery.features.city.twin.AlertEvidence;
+import org.chancery.features.city.twin.CaseArtifact;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.ReadingQuality;
+import org.chancery.features.city.twin.TwinEvent;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.operaton.bpm.engine.ManagementService;
+
+/**
+ * Runs the bundled models with the real job handlers on a real engine. The conformance checker reads the ledger after
+ * each test.
+ */
+class CityCasesTest {
+
+    private static final Actor OPERATOR = clerk("city");
+    private static final Actor OFFICER = clerk("ecology");
+    private static final Actor INSPECTOR = clerk("facilities");
+    private static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
+
+    private static EngineNode engine;
+    private static CityCaseService cityCases;
+    private static CityJobFixture city;
+    private static Map<String, TwinJobHandler> handlers;
+    private static ConformanceChecker checker;
+    private static long checkedLeaves;
+
+    @BeforeAll
+    static void open(@TempDir Path data) {
+        ManuallySetClock clock = new ManuallySetClock(Instant.parse("2026-11-23T00:00:00Z"));
+        EngineConfig config = new EngineConfig(
+                "engine-1",
+                new EngineConfig.Database.Memory(),
+                clock,
+                CityServiceBundles.bundles(TestCalendar.legalClock()),
+                Map.of(),
+                false);
+        engine = (EngineNode) EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
+        cityCases = engine.service(CityCaseService.class);
+        checker = engine.newConformanceChecker();
+        city = new CityJobFixture(data.resolve("twin"), clock);
+        handlers = city.handlers(CityServices.of(engine)).stream()
+                .collect(Collectors.toMap(TwinJobHandler::topic, handler -> handler));
+    }
+
+    @AfterAll
+    static void close() throws Exception {
+        city.close();
+        engine.close();
+    }
+
+    @AfterEach
+    void assertAllRecordsConform() {
+        city.failing.clear();
+        city.advanceClock(Duration.ofHours(1));
+        List<ConformanceFinding> findings = new ArrayList<>();
+        for (; checkedLeaves < engine.ledger().head().size(); checkedLeaves++) {
+            findings.addAll(checker.check(
+                    checkedLeaves, engine.ledger().leaf(checkedLeaves).publicPart()));
+        }
+        assertThat(findings).isEmpty();
+    }
+
+    @Test
+    void jamIsRelievedMeasuredAndRestoredOnceItsTrafficHasGone() {
+        List<String> signals = city.onCorridor(CityVocabulary.SIGNAL);
+        city.reportTraffic(ReadingQuality.TRUSTED, 48, 1400, 100);
+        String number = openCase("ctt", CORRIDOR, "congestion");
+        assertThat(city.reportedValues(signals, CityVocabulary.PROGRAMME)).containsOnly("peak");
+        assertThat(city.reportedValues(city.onCorridor(CityVocabulary.BUS_LINE), CityVocabulary.SERVICE))
+                .containsOnly("priority");
+
+        advanceAndRun(11, () -> city.reportTraffic(ReadingQuality.TRUSTED, 30, 2200, 80));
+        advanceAndRun(11, () -> city.reportTraffic(ReadingQuality.TRUSTED, 12, 2200, 40));
+        assertThat(city.reportedValues(signals, CityVocabulary.PROGRAMME))
+                .as("it flows, but only because of the plan")
+                .containsOnly("peak");
+
+        advanceAndRun(11, () -> city.reportTraffic(ReadingQuality.TRUSTED, 5, 600, 25));
+        assertThat(city.reportedValues(signals, CityVocabulary.PROGRAMME)).containsOnly("normal");
+        assertThat(engine.cases().view(AUDITOR, number).summary().title()).isEqualTo("香樟大道 / Camphor Avenue");
+        Effect effect = effect(number);
+        assertThat(List.of(effect.metric(), effect.before(), effect.after()))
+                .containsExactly("travelTime", 600.0, 360.0);
+        assertThat(record(effect.leaf())).contains("\"effectBefore\":600", "\"effectAfter\":360", "\"ordersHash\":\"");
+        assertThat(effect.baseline()).contains(750.0);
+        assertThat(record(effect.leaf())).contains("\"effectWithout\":750");
+    }
+
+    @Test
+    void noCaseClosesOverMeasuresThatWereLeftActive() {
+        List<String> signals = city.onCorridor(CityVocabulary.SIGNAL);
+        city.report(signals, ReadingQuality.TRUSTED, Map.of(CityVocabulary.PROGRAMME, "peak"));
+        city.reportTraffic(ReadingQuality.TRUSTED, 5, 600, 25);
+        String number = openCase("ctt", CORRIDOR, "manual");
+
+        complete(OPERATOR, number, "choose", Map.of("plan", "NONE", "choiceReason", "高峰已过"));
+        assertThat(city.reportedValues(signals, CityVocabulary.PROGRAMME)).containsOnly("normal");
+        assertThat(status(number)).isEqualTo(CaseService.Status.GRANTED);
+    }
+
+    @Test
+    void signalThatRejectsSendsTheCaseTheOtherWay() {
+        List<String> signals = city.onCorridor(CityVocabulary.SIGNAL);
+        city.failing.put(signals.get(2), "local-control");
+        city.reportTraffic(ReadingQuality.TRUSTED, 48, 1400, 100);
+        String number = openCase("ctt", CORRIDOR, "congestion");
+
+        assertThat(city.reportedValues(signals, CityVocabulary.PROGRAMME)).containsOnly("normal");
+        Map<String, Object> shown =
+                engine.tasks().open(OPERATOR, task(OPERATOR, number, "mend")).values();
+        assertThat(shown.get("failures"))
+                .asString()
+                .contains("Camphor Avenue at Bell Tower Street: ", "the device refused, with the code local-control");
+        complete(OPERATOR, number, "mend", Map.of("remedy", "leave", "remedyReason", "等待检修"));
+        assertThat(status(number)).isEqualTo(CaseService.Status.GRANTED_IN_PART);
+
+        String inspection = (String) shown.get("inspections");
+        complete(INSPECTOR, inspection, "inspect", Map.of("finding", "repaired", "report", "已切回远程控制"));
+        advanceAndRun(
+                71, () -> city.report(signals, ReadingQuality.TRUSTED, Map.of(CityVocabulary.PROGRAMME, "normal")));
+        assertThat(status(inspection)).isEqualTo(CaseService.Status.GRANTED);
+    }
+
+    @Test
+    void operatorCallsAPlanOffWithAReason() {
+        city.reportTraffic(ReadingQuality.TRUSTED, 48, 1400, 100);
+        String number = openCase("ctt", CORRIDOR, "manual");
+        complete(OPERATOR, number, "choose", Map.of("plan", "C", "choiceReason", "前方施工"));
+        assertThat(city.reportedValues(city.onCorridor(CityVocabulary.SIGN), CityVocabulary.MESSAGE))
+                .containsOnly("divert");
+        complete(OPERATOR, number, "override", Map.of("plan", "NONE", "overrideReason", "施工取消"));
+        assertThat(city.reportedValues(city.onCorridor(CityVocabulary.SIGN), CityVocabulary.MESSAGE))
+                .containsOnly("blank");
+        assertThat(status(number)).isEqualTo(CaseService.Status.GRANTED);
+        assertThat(cityCases.effects(100)).extracting(Effect::caseNumber).doesNotContain(number);
+    }
+
+    @Test
+    void threeBadDaysMakeOrangeWithSevenOrdersInSevenRecords() {
+        List<String> posts = city.linkedIds(CityVocabulary.POST, CityVocabulary.IN_DISTRICT, city.district());
+        List.of(215, 222, 311).forEach(index -> city.reportAir(24, index));
+        String number = openCase("cte", city.district(), "pollution");
+        assertThat(city.twin.readModel().commands(number))
+                .as("before it is signed")
+                .isEmpty();
+
+        complete(OFFICER, number, "sign", Map.of("signature", "sign"));
+        assertThat(city.reportedValues(posts, CityVocabulary.REGIME)).containsOnly("orange");
+        List<String> records = engine.cases().auditTrail(AUDITOR, number).stream()
+                .filter(step ->
+                        step.element().equals("order") && step.transition().equals("completed"))
+                .map(step -> record(step.leaf()))
+                .toList();
+        assertThat(posts)
+                .hasSize(7)
+                .zipSatisfy(
+                        records,
+                        (post, record) ->
+                                assertThat(record).contains("\"post\":\"" + post + "\"", "\"outcome\":\"CONFIRMED\""));
+
+        advanceAndRun(0, () -> city.reportAir(24, 140));
+        assertThat(city.reportedValues(posts, CityVocabulary.REGIME))
+                .as("until that is signed too")
+                .containsOnly("orange");
+        complete(OFFICER, number, "sign", Map.of("signature", "sign"));
+        assertThat(city.reportedValues(posts, CityVocabulary.REGIME)).containsOnly("normal");
+        assertThat(List.of(effect(number).before(), effect(number).after())).containsExactly(311.0, 140.0);
+        assertThat(effect(number).baseline()).isEmpty();
+    }
+
+    @Test
+    void closedCaseStillHandsItsReadersTheEvidenceAndOrdersThatItsRecordsName() {
+        String evidenceHash = storeEvidence("{\"device\":\"urn:ngsi-ld:Meter:school\"}");
+        city.reportTraffic(ReadingQuality.TRUSTED, 48, 1400, 100);
+        String number = openCase("ctt", Map.of("subject", CORRIDOR, "rule", "congestion", "evidence", evidenceHash));
+        complete(OPERATOR, number, "override", Map.of("plan", "NONE", "overrideReason", "施工取消"));
+        CaseArtifactResolver artifacts = new CaseArtifactResolver(engine, city.twin.readModel());
+        String records = engine.cases().auditTrail(AUDITOR, number).stream()
+                .map(step -> record(step.leaf()))
+                .collect(Collectors.joining());
+
+        assertThat(status(number)).isEqualTo(CaseService.Status.GRANTED);
+        assertThat(artifacts.resolve(OPERATOR, number))
+                .allMatch(one -> records.contains(Sha256.base64Url(one.text().orElseThrow())))
+                .extracting(CaseArtifact::kind)
+                .containsExactly(CaseArtifact.Kind.EVIDENCE, CaseArtifact.Kind.ORDERS, CaseArtifact.Kind.ORDERS);
+        assertThatThrownBy(() -> artifacts.resolve(INSPECTOR, number)).isInstanceOf(EngineException.NotFound.class);
+
+        city.twin.append(new TwinEvent.DocumentStored(AlertEvidence.COLLECTION, evidenceHash, Optional.of("{}")));
+        assertThat(artifacts.resolve(OPERATOR, number).getFirst().text())
+                .as("altered")
+                .isEmpty();
+        storeEvidence("{\"device\":\"urn:ngsi-ld:Meter:school\"}");
+        assertThat(artifacts.resolve(OPERATOR, number).getFirst().text()).isPresent();
+        city.twin.describe(
+                List.of(CityEntity.of(CityVocabulary.METER, "school").withProperty(CityVocabulary.PERSONAL, true)));
+        assertThat(artifacts.resolve(OPERATOR, number).getFirst().text())
+                .as("a household's by now")
+                .isEmpty();
+    }
+
+    private static String storeEvidence(String evidence) {
+        city.twin.append(
+                new TwinEvent.DocumentStored(AlertEvidence.COLLECTION, Sha256.base64Url(evidence), Optional.of(evidence)));
+        return Sha256.base64Url(evidence);
+    }
+
+    private static Actor clerk(String group) {
+        return new Actor("p-" + group, group, Set.of(Actor.Role.CLERK), Set.of(group));
+    }
+
+    private static String openCase(String service, String subject, String rule) {
+        return openCase(service, Map.of("subject", subject, "rule", rule, "priority", 2));
+    }
+
+    private static String openCase(String service, Map<String, Object> facts) {
+        String key = UUID.randomUUID().toString();
+        cityCases.open(Actor.TWIN, service, facts, key);
+        runJobs();
+        return cityCases.findCaseNumber(Actor.TWIN, key).orElseThrow();
+    }
+
+    private static void advanceAndRun(int minutes, Runnable meanwhile) {
+        city.advanceClock(Duration.ofMinutes(minutes));
+        meanwhile.run();
+        ManagementService timers = engine.processEngine().getManagementService();
+        timers.createJobQuery().executable().list().forEach(timer -> timers.executeJob(timer.getId()));
+        runJobs();
+    }
+
+    /** Runs jobs like the {@link TwinJobWorker}, but on this thread and until none are left. */
+    private static void runJobs() {
+        List<Job> jobs;
+        do {
+            jobs = cityCases.fetchAndLock(handlers.keySet(), Duration.ofMinutes(1), 10);
+            jobs.forEach(
+                    job -> cityCases.complete(job, handlers.get(job.topic()).handle(job)));
+        } while (!jobs.isEmpty());
+    }
+
+    private static String task(Actor actor, String number, String element) {
+        List<UserTaskService.Task> open = engine.tasks().inbox(actor, number);
+        assertThat(open).extracting(UserTaskService.Task::element).containsExactly(element);
+        return open.getFirst().id();
+    }
+
+    private static void complete(Actor actor, String number, String element, Map<String, Object> values) {
+        engine.tasks().complete(actor, task(actor, number, element), values);
+        runJobs();
+    }
+
+    private static CaseService.Status status(String number) {
+        return engine.cases().view(AUDITOR, number).summary().status();
+    }
+
+    private static Effect effect(String number) {
+        return cityCases.effects(100).stream()
+                .filter(effect -> effect.caseNumber().equals(number))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String record(long leaf) {
+        return new String(engine.ledger().leaf(leaf).publicPart(), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,237 @@
+package org.chancery.features.city.twin.workers;
+
+import org.chancery.engine.TwinTopics;
+import org.chancery.ledger.Sha256;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.chancery.features.city.twin.workers.CityJobFixture.CORRIDOR;
+
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.chancery.console.ManuallySetClock;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.api.CityCaseService.CityCase;
+import org.chancery.features.city.api.CityCaseService.Job;
+import org.chancery.features.city.api.CityServices;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.IngestFault;
+import org.chancery.features.city.twin.ReadingQuality;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the job handlers without an engine. */
+class CityJobHandlersTest {
+
+    private static final Map<String, String> PROPERTIES = Map.of(
+            "window", "PT10M",
+            "before", "PT3M",
+            "rushPerCent", "75",
+            "horizon", "PT15M",
+            "patience", "PT5M",
+            "leastHours", "20");
+
+    private final List<String> open = new ArrayList<>(List.of("first", "second"));
+
+    private CityJobFixture city;
+    private List<TwinJobHandler> handlers;
+
+    @BeforeEach
+    void build(@TempDir Path directory) {
+        city = new CityJobFixture(directory, new ManuallySetClock(Instant.parse("2026-11-23T00:00:00Z")));
+        CityCaseService openCasesStub = (CityCaseService) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {CityCaseService.class},
+                (proxy, method, arguments) -> open.stream()
+                        .map(number -> new CityCase(number, "", "", "", Instant.EPOCH, List.of(), Optional.empty()))
+                        .toList());
+        handlers = city.handlers(new CityServices(null, null, openCasesStub, null));
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        city.close();
+    }
+
+    @Test
+    void jamThatOnlySuspectReadingsShowIsNone() {
+        city.reportTraffic(ReadingQuality.NEIGHBOURS_DISAGREE, 90, 1400, 120);
+        assertThat(runJob("twin-corridor", CORRIDOR))
+                .containsEntry("detectors", 0L)
+                .containsEntry("occupancy", 0.0);
+    }
+
+    @Test
+    void corridorIsHeldByOneCaseUntilThatHasEnded() {
+        Job second = new Job("job", "twin-corridor", "second", "read", Map.of("subject", CORRIDOR), PROPERTIES);
+        assertThat(runJob("twin-corridor", CORRIDOR)).containsEntry("held", false);
+        assertThat(runJob(second)).containsEntry("held", true);
+        assertThat(runJob("twin-corridor", CORRIDOR)).containsEntry("held", false);
+        open.remove("first");
+        assertThat(runJob(second)).containsEntry("held", false);
+    }
+
+    @Test
+    void plansAreComparedInPerCentOrNotAtAll() {
+        assertThat(runJob("twin-what-if", CORRIDOR))
+                .containsAllEntriesOf(Map.of("gainB", 50.0, "riseC", 15.0, "leadCA", 12.0))
+                .containsEntry("tripsC", "300 (-60%) · 207 (+15.0%) · 300");
+        city.forecast = List.of();
+        assertThat(runJob("twin-what-if", CORRIDOR))
+                .containsOnlyKeys("forecast", "effectWithout")
+                .containsEntry("forecast", "none")
+                .containsEntry("effectWithout", null);
+    }
+
+    @Test
+    void emptyRoadAfterTheRushIsNoMeritButAStandstillCounts() {
+        city.reportTraffic(ReadingQuality.TRUSTED, 48, 1400, 100);
+        runJob(job("twin-plan", Map.of("subject", CORRIDOR, "plan", "A")));
+        city.advanceClock(Duration.ofMinutes(5));
+        city.reportTraffic(ReadingQuality.TRUSTED, 60, 200, 150);
+        city.advanceClock(Duration.ofMinutes(5));
+        city.reportTraffic(ReadingQuality.TRUSTED, 5, 600, 25);
+        assertThat(runJob("twin-travel-effect", CORRIDOR))
+                .containsAllEntriesOf(Map.of("effectBefore", 600.0, "effectAfter", 900.0));
+    }
+
+    @Test
+    void whyAnOrderFailedIsReportedInWords() {
+        city.failing.put(city.onCorridor(CityVocabulary.SIGNAL).getFirst(), "no-answer");
+        assertThat(runJob(job("twin-plan", Map.of("subject", CORRIDOR, "plan", "A")))
+                        .get("failures"))
+                .asString()
+                .endsWith(": 设备没有应答 / the device did not answer");
+    }
+
+    @Test
+    void caseLearnsNeitherNameNorCountOfAMeterThatEverWasAHouseholds() {
+        CityEntity meter = CityEntity.of(CityVocabulary.METER, "trial");
+        city.twin.describe(List.of(meter.withProperty(CityVocabulary.PERSONAL, true)));
+        city.twin.describe(List.of(meter));
+        city.report(List.of(meter.id()), ReadingQuality.STUCK, Map.of(CityVocabulary.ENERGY, 1834.5));
+        assertThat(runJob("twin-device", meter.id()))
+                .containsAllEntriesOf(Map.of("household", true, "ailment", "none"))
+                .doesNotContainKey("place");
+        Map<String, String> properties = Map.of("workerInputs", "subject", "workerResults", "energyQuality");
+        Job read =
+                new Job("job", TwinTopics.READ, "first", "step", Map.of("subject", meter.id()), properties);
+        assertThat(new TwinReadHandler(city.twin::current).handle(read))
+                .isEqualTo(Map.of("energyQuality", new CityCaseService.PersonalValue("STUCK")));
+    }
+
+    @Test
+    void commandsToAPersonalDeviceRevealNeitherReadingsNorName() {
+        List<String> signals = city.onCorridor(CityVocabulary.SIGNAL);
+        CityEntity signal =
+                city.twin.readModel().now().entity(signals.getFirst()).orElseThrow();
+        city.twin.describe(List.of(signal.withProperty(CityVocabulary.PERSONAL, true)));
+        city.report(List.of(signal.id()), ReadingQuality.TRUSTED, Map.of(CityVocabulary.PROGRAMME, "peak"));
+        signals.forEach(id -> city.failing.put(id, "no-answer"));
+
+        Map<String, Object> result = runJob(job("twin-plan", Map.of("subject", CORRIDOR, "plan", "A")));
+
+        assertThat(result).as("that it needs no order would tell").containsEntry("orders", (long) signals.size());
+        assertThat(result.get("failures")).asString().contains(signal.id() + ": ");
+        assertThat(city.twin.readModel().document(DeviceCommandIssuer.COLLECTION, (String) result.get("ordersHash")))
+                .get()
+                .asString()
+                .doesNotContain("\nread ");
+    }
+
+    @Test
+    void jobThatIsDoneAgainGivesNoOrderTwiceAndReportsTheSame() {
+        Job job = job("twin-plan", Map.of("subject", CORRIDOR, "plan", "B"));
+        Map<String, Object> result = runJob(job);
+        assertThat(runJob(job)).isEqualTo(result).containsEntry("orders", 6L);
+        assertThat(city.sent).hasValue(6);
+        assertThat(city.reportedValues(city.onCorridor(CityVocabulary.SIGN), CityVocabulary.MESSAGE))
+                .isEmpty();
+        String stored = city.twin
+                .readModel()
+                .document(DeviceCommandIssuer.COLLECTION, (String) result.get("ordersHash"))
+                .orElseThrow();
+        assertThat(Sha256.base64Url(stored)).isEqualTo(result.get("ordersHash"));
+        assertThat(stored).contains(" SENT\n", " CONFIRMED\n", "read 2026-11-23T00:00:00Z 7 peak\n");
+    }
+
+    @Test
+    void possiblyAppliedCommandIsRevertedToo() {
+        List<String> signals = city.onCorridor(CityVocabulary.SIGNAL);
+        city.report(signals, ReadingQuality.TRUSTED, Map.of(CityVocabulary.PROGRAMME, "normal"));
+        city.failing.put(signals.getLast(), "no-read-back");
+        runJob(job("twin-plan", Map.of("subject", CORRIDOR, "plan", "A")));
+        city.failing.clear();
+        assertThat(runJob("twin-take-back", CORRIDOR)).containsEntry("orders", (long) signals.size());
+    }
+
+    @Test
+    void dayWithTooFewHoursAddsToNoTier() {
+        city.reportAir(19, 400);
+        city.reportAir(24, 222);
+        city.reportAir(23, 300);
+        city.reportAir(1, 420);
+        assertThat(runJob("twin-air", city.district()))
+                .containsAllEntriesOf(Map.of("aqiNow", 420L, "aqi1", 305L, "aqi2", 222L, "aqi3", 0L, "hours", 24L));
+    }
+
+    @Test
+    void manuallyServedPostIsNotifiedOfTheLifting() {
+        List<String> posts = city.linkedIds(CityVocabulary.POST, CityVocabulary.IN_DISTRICT, city.district());
+        posts.forEach(post -> city.failing.put(post, "refused"));
+        Map<String, Object> blue = Map.of("subject", city.district(), "tier", "blue", "fireworks", "blue");
+        assertThat(runJob(job("twin-post", blue)))
+                .containsEntry("notApplied", 1L)
+                .containsEntry("ordersLeft", 0L);
+        city.advanceClock(Duration.ofHours(1));
+        city.report(posts, ReadingQuality.TRUSTED, Map.of(CityVocabulary.REGIME, "normal"));
+        Map<String, Object> lifted =
+                Map.of("subject", city.district(), "tier", "normal", "fireworks", "normal", "classes", "normal");
+        assertThat(runJob(job("twin-post", lifted))).containsEntry("orders", 1L).containsEntry("ordersLeft", 0L);
+    }
+
+    @Test
+    void ofAHouseholdsMeterOnlyTheFaultsOfItsMessagesAreLookedAt() {
+        CityEntity lamp = CityEntity.of(CityVocabulary.LAMP, "trial").withProperty(CityVocabulary.PERIOD, 60);
+        CityEntity meter = CityEntity.of(CityVocabulary.METER, "trial")
+                .withProperty(CityVocabulary.PERIOD, 60)
+                .withProperty(CityVocabulary.PERSONAL, true);
+        city.twin.describe(List.of(lamp, meter));
+        assertThat(runJob("twin-device", lamp.id())).containsEntry("ailment", "silent");
+        city.report(List.of(lamp.id()), ReadingQuality.TRUSTED, Map.of(CityVocabulary.POWER, 0.4));
+        city.advanceClock(Duration.ofHours(2));
+        city.report(List.of(lamp.id()), ReadingQuality.LATE, Map.of(CityVocabulary.POWER, 0.4));
+        assertThat(runJob("twin-device", lamp.id())).containsEntry("ailment", "silent");
+        city.report(List.of(lamp.id(), meter.id()), ReadingQuality.STUCK, Map.of(CityVocabulary.POWER, 0.4));
+        assertThat(runJob("twin-device", lamp.id())).containsEntry("ailment", "stuck");
+        assertThat(runJob("twin-device", meter.id())).containsEntry("ailment", "none");
+        city.twin.append(new IngestFault(meter.id(), IngestFault.Kind.REPLAY, city.clock.instant(), 1, Map.of()));
+        assertThat(runJob("twin-device", meter.id()))
+                .containsEntry("ailment", "replay")
+                .doesNotContainKey("trustedBefore");
+    }
+
+    private static Job job(String topic, Map<String, Object> variables) {
+        return new Job(UUID.randomUUID().toString(), topic, "first", "step", variables, PROPERTIES);
+    }
+
+    private Map<String, Object> runJob(String topic, String subject) {
+        return runJob(job(topic, Map.of("subject", subject)));
+    }
+
+    private Map<String, Object> runJob(Job job) {
+        return handlers.stream()
+                .filter(topic -> topic.topic().equals(job.topic()))
+                .findFirst()
+                .orElseThrow()
+                .handle(job);
+    }
+}

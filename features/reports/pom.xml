@@ -1,0 +1,22 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.chancery</groupId>
+    <artifactId>features</artifactId>
+    <version>${revision}</version>
+  </parent>
+  <artifactId>reports</artifactId>
+  <name>Chancery :: reports</name>
+  <description>Deadline statistics, heat maps, process mining and event log export.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <version>${json-schema.version}</version>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

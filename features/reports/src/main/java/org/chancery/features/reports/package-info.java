@@ -1,0 +1,2 @@
+/** Reports as a feature module. See the README. */
+package org.chancery.features.reports;

@@ -1,2 +1,0 @@
-/** Views of the city's devices: ingest status, faults and keys. */
-package org.chancery.console.devices;

@@ -1,2 +1,0 @@
-/** The public view of the effects of city cases. */
-package org.chancery.console.effects;

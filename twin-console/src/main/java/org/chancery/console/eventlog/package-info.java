@@ -1,2 +1,0 @@
-/** Exports case histories as XES and OCEL 2.0 event logs for external process mining tools (ADR 0047). */
-package org.chancery.console.eventlog;

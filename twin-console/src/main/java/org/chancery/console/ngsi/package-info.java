@@ -1,2 +1,0 @@
-/** The NGSI-LD endpoint, which delegates to the twin's {@link org.chancery.twin.NgsiService}. */
-package org.chancery.console.ngsi;

@@ -1,0 +1,24 @@
+package org.chancery.console.notifications;
+
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.NotificationChannel;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Configures notification texts and the built-in channels. The engine uses every {@link NotificationChannel} bean. */
+@Configuration(proxyBeanMethods = false)
+class NotificationConfiguration {
+
+    @Bean
+    NotificationFormatter noticeWords(MessageBundles texts, DateTimeFormats time) {
+        return new NotificationFormatter(texts, time);
+    }
+
+    @Bean
+    @ConditionalOnExpression("'${chancery.mail.host:}' != ''")
+    NotificationChannel mailChannel(SmtpProperties settings, NotificationFormatter words) {
+        return new MailChannel(settings, words);
+    }
+}

@@ -1,2 +1,0 @@
-/** Reports on case deadlines and step targets. */
-package org.chancery.console.reports;

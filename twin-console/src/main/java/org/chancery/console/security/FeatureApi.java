@@ -1,0 +1,18 @@
+package org.chancery.console.security;
+
+import java.util.List;
+import org.springframework.http.MediaType;
+/**
+ * Declares, as a bean, an HTTP API outside {@code /api}. It gets the same Basic authentication, audit and protection
+ * against cross-site requests.
+ *
+ * @param root the path at and below which it is served, such as {@code /open-data}
+ * @param publicPaths the path patterns that anyone may GET
+ * @param mediaTypes what it accepts besides JSON. Only a read-only API may accept a type that an HTML form can send.
+ */
+public record FeatureApi(String root, List<String> publicPaths, List<MediaType> mediaTypes) {
+
+boolean accepts(String path, MediaType type) {
+return (path + "/").startsWith(root + "/") && mediaTypes.stream().anyMatch(known -> known.includes(type));
+}
+}

@@ -1,6 +1,0 @@
-/**
- * Alerting for the city (ADR 0052). Code defines what a rule measures, and a decision table defines its thresholds.
- * {@link org.chancery.twin.alerting.BreachDetector} detects breaches, and
- * {@link org.chancery.twin.alerting.AlertReconciler} updates the engine's alerts to match.
- */
-package org.chancery.twin.alerting;

@@ -1,4 +1,0 @@
-package org.chancery.twin.history;
-
-/** Identifies the time series of one attribute of one device. */
-record SeriesKey(String device, String attribute) {}

@@ -1,2 +1,0 @@
-/** Assembles and starts the twin on a node. */
-package org.chancery.twin.node;

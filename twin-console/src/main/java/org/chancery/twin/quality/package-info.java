@@ -1,2 +1,0 @@
-/** Assesses how far readings can be trusted (ADR 0050). Pure computation, without threads, clock or network. */
-package org.chancery.twin.quality;

@@ -1,2 +1,0 @@
-/** Imports the companies and licences from granted cases into the twin. */
-package org.chancery.twin.register;
