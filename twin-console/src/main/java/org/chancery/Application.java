@@ -25,10 +25,8 @@ import org.springframework.context.annotation.Import;
 @Import({
     NodeConfiguration.class,
     ConsoleConfiguration.class,
-    
     SlaConfiguration.class,
     OrganisationConfiguration.class,
-    
     ProcessAdminConfiguration.class,
     DocumentConfiguration.class,
     StartupReporter.class
@@ -80,10 +78,8 @@ public class Application implements AppShellConfigurator {
     public static SpringApplication node() {
         SpringApplication application = new SpringApplication();
         application.addListeners(
-                new StartupDiagnostics.DemoLoopbackCheck(),
-                new StartupDiagnostics.PortCheck(),
-                
-                new NodeRoleSelector());
+                new StartupDiagnostics.DemoLoopbackCheck(), new StartupDiagnostics.PortCheck(), new NodeRoleSelector());
+
         return application;
     }
 

@@ -1,6 +1,5 @@
 package org.chancery;
 
-import org.springframework.beans.factory.ObjectProvider;
 import com.vaadin.flow.server.VaadinServiceInitListener;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -32,6 +31,7 @@ import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.processes.StarterServiceTemplate;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -126,8 +126,7 @@ class ConsoleConfiguration {
             SlaPanelFactory clocks,
             UiChangeBroadcaster live,
             List<ConsoleModule> modules) {
-        return new TaskPanelFactory(
-                engine, modelTexts, refusals, people, texts, time, folders,  clocks, live, modules);
+        return new TaskPanelFactory(engine, modelTexts, refusals, people, texts, time, folders, clocks, live, modules);
     }
 
     @Bean
@@ -153,12 +152,16 @@ class ConsoleConfiguration {
         return new UserPreferences();
     }
 
-@Bean
-VaadinServiceInitListener moduleStylesheets(ObjectProvider<ConsoleModule> modules) {
-return init -> init.addIndexHtmlRequestListener(page -> modules.orderedStream().flatMap(module -> module.stylesheets().stream())
-.forEach(name -> page.getDocument().head().appendElement("link").attr("rel", "stylesheet").attr("href", "console/" + name)));
-}
-
+    @Bean
+    VaadinServiceInitListener moduleStylesheets(ObjectProvider<ConsoleModule> modules) {
+        return init -> init.addIndexHtmlRequestListener(page -> modules.orderedStream()
+                .flatMap(module -> module.stylesheets().stream())
+                .forEach(name -> page.getDocument()
+                        .head()
+                        .appendElement("link")
+                        .attr("rel", "stylesheet")
+                        .attr("href", "console/" + name)));
+    }
 
     @Bean
     VaadinServiceInitListener sessionMessages(MessageBundles texts) {

@@ -1,6 +1,5 @@
 package org.chancery;
 
-import org.chancery.engine.StartupException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -15,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Set;
+import org.chancery.engine.StartupException;
 
 /** A node's data directory, locked by one process at a time. */
 public final class DataDirectory implements AutoCloseable {

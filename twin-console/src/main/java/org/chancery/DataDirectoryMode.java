@@ -1,6 +1,5 @@
 package org.chancery;
 
-import org.chancery.engine.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.UserAccount;
+import org.chancery.engine.StartupException;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 

@@ -1,6 +1,5 @@
 package org.chancery;
 
-import org.chancery.engine.StartupException;
 import com.vaadin.flow.component.html.H2;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
@@ -25,6 +24,7 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.NotificationChannel;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.StartupException;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.DiskSpace;
@@ -154,11 +154,13 @@ class NodeConfiguration {
 
     @Bean
     EngineConfig engineConfig(
-            ChanceryProperties properties, Clock clock,
+            ChanceryProperties properties,
+            Clock clock,
             HolidayCalendar calendar,
             ObjectProvider<NotificationChannel> channels,
-            List<ServiceBundleProvider> features, DocumentPolicy documents) {
-        
+            List<ServiceBundleProvider> features,
+            DocumentPolicy documents) {
+
         return config(properties, clock, calendar, features)
                 .withDocumentPolicy(documents)
                 .withChannels(channels.orderedStream().toList());
@@ -188,10 +190,8 @@ class NodeConfiguration {
                 .orElse("engine-1");
     }
 
-    
     static EngineConfig config(
             ChanceryProperties properties,
-            
             Clock clock,
             HolidayCalendar calendar,
             List<ServiceBundleProvider> features) {
@@ -205,7 +205,7 @@ class NodeConfiguration {
         List<ServiceBundle> services = new ArrayList<>();
         features.forEach(feature -> services.addAll(feature.bundles(legal)));
         services.add(BusinessRegistrationBundle.bundle(legal));
-        
+
         return new EngineConfig(
                         "engine-1",
                         database(properties),

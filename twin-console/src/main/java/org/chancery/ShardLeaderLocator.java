@@ -1,9 +1,9 @@
 package org.chancery;
 
-import org.chancery.engine.LeaderProbe;
 import java.util.Optional;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.LeaderProbe;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.ledger.ClusterMessaging;
 
@@ -26,7 +26,9 @@ final class ShardLeaderLocator {
      * cannot write.
      */
     Optional<String> awaitRemoteLeader(String shard) {
-        return LeaderProbe.retryDuringElection(() -> isLedRemotely(shard), () -> knownLeader(shard).filter(other -> probe.isRemoteLeader(other, shard)));
+        return LeaderProbe.retryDuringElection(
+                () -> isLedRemotely(shard),
+                () -> knownLeader(shard).filter(other -> probe.isRemoteLeader(other, shard)));
     }
 
     /** Returns the shard's leader, as last known to this node. */

@@ -31,9 +31,8 @@ public class StartupReporter {
     private final PrintStream out = System.out;
     private final boolean structuredLogging;
 
-/** A feature's page. The summary lists every such bean. */
-public record Link(String title, String path) {}
-
+    /** A feature's page. The summary lists every such bean. */
+    public record Link(String title, String path) {}
 
     /** @param engine empty on a log-only node */
     public StartupReporter(Environment environment, ChanceryProperties properties, Optional<Engine> engine) {
@@ -62,7 +61,10 @@ public record Link(String title, String path) {}
         }
         out.printf("%nChancery is ready after %.1f s.%n%n", seconds);
         out.printf("  Console      %s%n", baseUrl(event.getApplicationContext()));
-        event.getApplicationContext().getBeanProvider(Link.class).forEach(link -> out.printf("  %-12s %s%s%n", link.title(), baseUrl(event.getApplicationContext()), link.path()));
+        event.getApplicationContext()
+                .getBeanProvider(Link.class)
+                .forEach(link -> out.printf(
+                        "  %-12s %s%s%n", link.title(), baseUrl(event.getApplicationContext()), link.path()));
         out.printf("  Data         %s%n", properties.data());
         if (engine.get().ledger().status().singleMachine()) {
             out.println("  Quorum       one machine: survives a crash of the process, not the loss of the disk");

@@ -1,8 +1,8 @@
 package org.chancery.engine;
 
-import java.util.stream.Stream;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The user who performs an operation.
@@ -14,10 +14,8 @@ import java.util.Set;
  */
 public record Actor(String personId, String organisation, Set<Role> roles, Set<String> groups) {
 
-
     /** The applicant of every case opened ex officio. No account can assume this identity. */
     public static final Actor TWIN = new Actor("twin", "city", Set.of(Role.CITY_OPERATOR), Set.of("city-worker"));
-
 
     /** A system-wide role. Responsibilities within a case come from groups, not from roles. */
     public enum Role {
@@ -44,7 +42,6 @@ public record Actor(String personId, String organisation, Set<Role> roles, Set<S
     public boolean hasRole(Role role) {
         return roles.contains(role);
     }
-
 
     public boolean hasAnyRole(Role... candidates) {
         return Stream.of(candidates).anyMatch(this::hasRole);

@@ -1,12 +1,13 @@
 package org.chancery.engine;
 
-import javax.crypto.spec.SecretKeySpec;
 import java.security.GeneralSecurityException;
-import javax.crypto.Cipher;
-import javax.crypto.AEADBadTagException;
-import javax.crypto.spec.GCMParameterSpec;
-import java.util.Arrays;
 import java.security.SecureRandom;
+import java.util.Arrays;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
 /**
  * AES-256-GCM (NIST SP 800-38D). A ciphertext is a random 12-byte nonce, the encrypted bytes and a 16-byte tag.
  * Thread-safe.

@@ -91,8 +91,7 @@ public final class BulkTaskOperation {
         boolean heldByOther = !from.isEmpty()
                 && !from.equals(actor.personId())
                 && !row.onBehalfOf().equals(task.assignee());
-        boolean canOverride =
-                action != Action.CLAIM && actor.hasAnyRole(Role.SUPERVISOR, Role.ADMINISTRATOR);
+        boolean canOverride = action != Action.CLAIM && actor.hasAnyRole(Role.SUPERVISOR, Role.ADMINISTRATOR);
         if (from.equals(to)) {
             unchanged++;
         } else if (heldByOther && !canOverride) {

@@ -2,6 +2,7 @@ package org.chancery.engine;
 
 import java.util.List;
 import java.util.Map;
+
 /**
  * The result of evaluating a decision outside a case.
  *

@@ -68,7 +68,8 @@ public interface DocumentService {
      * @throws EngineException.AlreadyDone if the user has already attached an identical document
      */
     @Command("documents.attach")
-    public String attachAbout(Actor actor, @RouteByCase String caseNumber, String name, byte[] content, Set<String> about);
+    public String attachAbout(
+            Actor actor, @RouteByCase String caseNumber, String name, byte[] content, Set<String> about);
 
     /** Attaches a document that is about all parties of the case. */
     public default String attach(Actor actor, String caseNumber, String name, byte[] content) {
@@ -227,7 +228,8 @@ public interface DocumentService {
      * @param by person id
      * @param unread whether it mentions the user and is not marked as read
      */
-    public record Comment(String id, State state, String text, String by, String organisation, Instant at, boolean unread) {}
+    public record Comment(
+            String id, State state, String text, String by, String organisation, Instant at, boolean unread) {}
 
     /**
      * A comment that mentions the user.

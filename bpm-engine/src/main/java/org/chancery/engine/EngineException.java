@@ -32,7 +32,6 @@ public abstract sealed class EngineException extends RuntimeException {
         return error instanceof EngineException known ? known : new Failed(what, error);
     }
 
-
     public String code() {
         return code;
     }

@@ -26,10 +26,9 @@ public final class EngineModules {
         return List.copyOf(byId.values());
     }
 
-public static boolean isInstalled(String id) {
-return INSTALLED.stream().anyMatch(module -> module.id().equals(id));
-}
-
+    public static boolean isInstalled(String id) {
+        return INSTALLED.stream().anyMatch(module -> module.id().equals(id));
+    }
 
     /** Returns the modules that implement an interface. */
     public static <T extends EngineModule> List<T> implementing(Class<T> extension) {

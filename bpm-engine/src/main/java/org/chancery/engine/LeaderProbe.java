@@ -1,15 +1,17 @@
 package org.chancery.engine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.Arrays;
-import java.time.Duration;
-import org.chancery.ledger.LedgerException;
 import java.util.function.Supplier;
-import java.util.concurrent.locks.LockSupport;
-import java.util.Optional;
 import org.chancery.ledger.ClusterMessaging;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import org.chancery.ledger.LedgerException;
+
 /**
  * Finds a live leader for a write that is not a {@link Command}. Such a write is not deduplicated, so it has an unknown
  * outcome if it is sent to a dead leader. The leader is therefore probed first; the probe is safe to retry until an

@@ -1,12 +1,12 @@
 package org.chancery.engine;
 
-import org.chancery.ledger.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.chancery.ledger.Sha256;
 
 /**
  * An immutable snapshot of a service's files: {@code .bpmn}, {@code .dmn}, {@code .form} and {@code .properties}, which

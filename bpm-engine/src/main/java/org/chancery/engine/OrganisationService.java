@@ -109,7 +109,8 @@ public interface OrganisationService {
      * @param groups the candidate groups whose tasks it handles
      * @param jurisdictions a subset of the department's; empty for all of them
      */
-    public record Position(String code, String department, String name, Set<String> groups, Set<String> jurisdictions) {}
+    public record Position(
+            String code, String department, String name, Set<String> groups, Set<String> jurisdictions) {}
 
     /**
      * @param account the last recorded account data
@@ -117,7 +118,8 @@ public interface OrganisationService {
      * @param groups the candidate groups allowed by both account and position
      * @param jurisdictions the jurisdictions the member is restricted to; empty for all
      */
-    public record Member(Actor account, String position, boolean onDuty, Set<String> groups, Set<String> jurisdictions) {
+    public record Member(
+            Actor account, String position, boolean onDuty, Set<String> groups, Set<String> jurisdictions) {
 
         public String personId() {
             return account.personId();

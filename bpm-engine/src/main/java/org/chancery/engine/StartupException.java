@@ -3,11 +3,11 @@ package org.chancery.engine;
 /** A start-up failure that an operator can fix. The message is shown as it is, without a stack trace. */
 public class StartupException extends RuntimeException {
 
-public StartupException(String message) {
-super(message);
-}
+    public StartupException(String message) {
+        super(message);
+    }
 
-public StartupException(String message, Throwable cause) {
-super(message, cause);
-}
+    public StartupException(String message, Throwable cause) {
+        super(message, cause);
+    }
 }

@@ -1,12 +1,12 @@
 package org.chancery.engine;
 
-import org.chancery.ledger.Sha256;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.chancery.ledger.Sha256;
 
 /**
  * A digest of the engine's state. It is equal on all nodes that have applied the same leaves, regardless of database

@@ -12,5 +12,5 @@ public final class TwinTopics {
      */
     public static final String READ = "twin-read";
 
-private TwinTopics() {}
+    private TwinTopics() {}
 }

@@ -130,7 +130,8 @@ class ErasureIT {
         assertThat(report.differences()).isEmpty();
         assertThat(report.erasedFields()).isEqualTo(2);
 
-        CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey()))));
+        CaseProofVerifier verifier =
+                new CaseProofVerifier(new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey()))));
         for (long leaf : leaves(engine, number)) {
             String receipt = receipt(engine, number, leaf);
             assertThat(verifier.verify(receipt.getBytes(StandardCharsets.UTF_8)))
@@ -336,7 +337,8 @@ class ErasureIT {
                 Engine engine = start(ledgerNode)) {
             assertTwoSubjectsErased(ledgerNode, engine, number);
             assertNoKeyOrPlaintextOnDisk(keys);
-            CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey()))));
+            CaseProofVerifier verifier =
+                    new CaseProofVerifier(new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey()))));
             assertThat(issued).hasSizeGreaterThan(2);
             for (byte[] file : issued) {
                 assertThat(verifier.verify(file))
@@ -370,7 +372,8 @@ class ErasureIT {
             assertThat(countFilesWith(key)).isZero();
             String certificate = certificate(engine, id);
             assertThat(certificate).contains("\"pending\":[]", "voter-3");
-            CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey()))));
+            CaseProofVerifier verifier =
+                    new CaseProofVerifier(new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey()))));
             assertThat(verifier.verify(certificate.getBytes(StandardCharsets.UTF_8)))
                     .isInstanceOf(ReceiptVerdict.Valid.class);
         }

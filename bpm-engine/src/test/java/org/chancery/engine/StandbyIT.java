@@ -104,7 +104,6 @@ class StandbyIT extends ThreeNodeFixture {
         assertThat(here.cases().start(FOUNDER, "licence", LicenceBundles.application(), "a"))
                 .isEqualTo(number);
 
-        
         await(
                 "the other standby has it",
                 () -> there.tasks().inbox(AMR_LI).stream()

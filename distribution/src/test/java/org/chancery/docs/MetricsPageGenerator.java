@@ -73,13 +73,15 @@ final class MetricsPageGenerator {
     private MetricsPageGenerator() {}
 
     static String generate() throws Exception {
-return INTRODUCTION + table(false) + "\n## Features\n\nThese are 0 while their feature is disabled.\n" + table(true);
-}
+        return INTRODUCTION + table(false) + "\n## Features\n\nThese are 0 while their feature is disabled.\n"
+                + table(true);
+    }
 
-private static String table(boolean ofFeatures) throws Exception {
+    private static String table(boolean ofFeatures) throws Exception {
         MeterRegistry registry = new SimpleMeterRegistry();
         for (Class<?> type : MainSources.classesUsing(MeterBinder.class).keySet()) {
-            if (MeterBinder.class.isAssignableFrom(type) && type.getName().startsWith("org.chancery.features.") == ofFeatures) {
+            if (MeterBinder.class.isAssignableFrom(type)
+                    && type.getName().startsWith("org.chancery.features.") == ofFeatures) {
                 bind(type.asSubclass(MeterBinder.class), registry);
             }
         }

@@ -140,7 +140,7 @@ final class VerifierMessages {
             case ReceiptVerdict.NotSigned failure -> format("notsigned", String.join(", ", failure.algorithms()));
             case ReceiptVerdict.Malformed malformed ->
                 format("malformed", malformed.line(), format("flaw." + malformed.error()));
-                case ReceiptVerdict.Interpreted other -> throw new IllegalArgumentException("unknown verdict " + other);
+            case ReceiptVerdict.Interpreted other -> throw new IllegalArgumentException("unknown verdict " + other);
         };
     }
 

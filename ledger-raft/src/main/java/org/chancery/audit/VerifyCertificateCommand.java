@@ -86,7 +86,6 @@ final class VerifyCertificateCommand {
                         + messages.format(
                                 "certificate.finding." + finding.kind(),
                                 finding.leaf(),
-                                TextSanitizer.sanitize(
-                                        formatter.format(finding).replace('\n', ' ')))));
+                                TextSanitizer.sanitize(formatter.format(finding).replace('\n', ' ')))));
     }
 }

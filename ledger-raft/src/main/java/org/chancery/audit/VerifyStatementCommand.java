@@ -134,8 +134,7 @@ final class VerifyStatementCommand {
     /** Prints the signed line, then the element's name from the model, which the statement does not prove. */
     private void printFinding(ConformanceFinding one, ModelElementNames model) {
         out.println("  "
-                + TextSanitizer.sanitize(
-                        FindingListCodec.format(List.of(one)).strip()));
+                + TextSanitizer.sanitize(FindingListCodec.format(List.of(one)).strip()));
         String element = element(one);
         model.name(element).ifPresent(name -> out.println("    " + messages.format("statement.named", element, name)));
     }

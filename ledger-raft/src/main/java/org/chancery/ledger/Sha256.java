@@ -1,10 +1,10 @@
 package org.chancery.ledger;
 
-import java.util.Base64;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -33,8 +33,6 @@ public final class Sha256 {
         return HexFormat.of().formatHex(of(text));
     }
 
-
-
     /** Returns the hash as 43 characters of unpadded base64url. */
     public static String base64Url(byte[] content) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(of(content));
@@ -43,7 +41,6 @@ public final class Sha256 {
     public static String base64Url(String text) {
         return base64Url(text.getBytes(StandardCharsets.UTF_8));
     }
-
 
     /** Returns a new digest for incremental hashing. */
     public static MessageDigest newDigest() {

@@ -29,11 +29,7 @@ class LedgerArchitectureTest {
             .resideInAPackage("org.chancery.ledger.verify..")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage(
-                    "java..",
-                    "javax.crypto..",
-                    "org.chancery.ledger.verify..",
-                    "org.chancery.ledger");
+            .resideInAnyPackage("java..", "javax.crypto..", "org.chancery.ledger.verify..", "org.chancery.ledger");
 
     @ArchTest
     static final ArchRule standaloneVerifierDependsOnlyOnJdk = classes()

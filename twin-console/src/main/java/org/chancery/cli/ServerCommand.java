@@ -1,7 +1,7 @@
 package org.chancery.cli;
 
-import org.chancery.engine.EngineModules;
 import java.util.concurrent.Callable;
+import org.chancery.engine.EngineModules;
 import picocli.CommandLine.Option;
 
 /** A command that starts nodes. It returns when they are ready and leaves them running. */
@@ -28,11 +28,11 @@ abstract class ServerCommand implements Callable<Integer> {
         profile = active.isEmpty() ? "demo" : active;
     }
 
-
-boolean withCity() {
-if (city && !EngineModules.isInstalled("city")) {
-throw new CommandFailedException("This installation has no city module. Nothing was started; leave out --city.");
-}
-return city;
-}
+    boolean withCity() {
+        if (city && !EngineModules.isInstalled("city")) {
+            throw new CommandFailedException(
+                    "This installation has no city module. Nothing was started; leave out --city.");
+        }
+        return city;
+    }
 }

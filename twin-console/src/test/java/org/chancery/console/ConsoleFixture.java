@@ -78,7 +78,6 @@ public final class ConsoleFixture implements AutoCloseable {
         return new ConsoleFixture(withOverrides(configuration), data, true);
     }
 
-    
     public static ConsoleFixture with(Class<?> configuration, Path data, Map<String, Object> settings) {
         SpringApplication application = withOverrides(configuration);
         application.setDefaultProperties(settings);

@@ -30,7 +30,6 @@ class EveryRouteIT {
         checks = List.of(
                 new RouteCheck(ANONYMOUS, "login", "", ".demo"),
                 new RouteCheck(ANONYMOUS, "verify", "", ".drop"),
-                
                 new RouteCheck("founder", "apply", "", ".services a"),
                 new RouteCheck("founder", "apply/form", "/est", "chancery-form form"),
                 new RouteCheck("founder", "applied", "/" + sample.examined, ".confirmation"),
@@ -74,14 +73,13 @@ class EveryRouteIT {
         console.close();
     }
 
+    @Test
+    void noRouteIsLeftOut() {
+        RouteCheck.assertCoverPackage("org.chancery.console", checks);
+    }
 
-@Test
-void noRouteIsLeftOut() {
-RouteCheck.assertCoverPackage("org.chancery.console", checks);
-}
-
-@Test
-void noRouteHasViolations() throws Exception {
-RouteCheck.assertNoViolations(console, checks);
-}
+    @Test
+    void noRouteHasViolations() throws Exception {
+        RouteCheck.assertNoViolations(console, checks);
+    }
 }

@@ -185,7 +185,9 @@ class ObservabilityIT {
         exported.removeIf(name -> name.endsWith("_max") && exported.contains(name.replaceAll("_max$", "")));
         assertThat(exported)
                 .isEqualTo(findAll(
-                        "(?m)^\\| `(chancery_\\w+)", Files.readString(Path.of("../docs/reference/metrics.md")).split("## Features")[0]));
+                        "(?m)^\\| `(chancery_\\w+)",
+                        Files.readString(Path.of("../docs/reference/metrics.md"))
+                                .split("## Features")[0]));
         assertThat(metrics).contains("jvm_memory_used_bytes", "process_cpu_usage", "http_server_requests_seconds");
         assertThat(metricValue("chancery_leader")).isEqualTo(1);
         assertThat(metricValue("chancery_commit_seconds_count")).isPositive();

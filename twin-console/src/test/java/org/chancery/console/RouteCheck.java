@@ -1,6 +1,7 @@
 package org.chancery.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Cookie;
@@ -21,17 +22,19 @@ import java.util.Map;
  */
 public record RouteCheck(String person, String route, String urlSuffix, String content) {
 
-public static final String ANONYMOUS = "";
+    public static final String ANONYMOUS = "";
 
-public static void assertCoverPackage(String name, List<RouteCheck> checks) {
-List<String> routes = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(name).stream()
-.flatMap(type -> type.tryGetAnnotationOfType(Route.class).stream()).map(Route::value).toList();
-assertThat(checks).extracting(RouteCheck::route).containsExactlyInAnyOrderElementsOf(routes);
-}
+    public static void assertCoverPackage(String name, List<RouteCheck> checks) {
+        List<String> routes = new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(name).stream()
+                        .flatMap(type -> type.tryGetAnnotationOfType(Route.class).stream())
+                        .map(Route::value)
+                        .toList();
+        assertThat(checks).extracting(RouteCheck::route).containsExactlyInAnyOrderElementsOf(routes);
+    }
 
-    
     /** Select routes with {@code -Dchancery.routes=inbox,cases}. */
-public static void assertNoViolations(ConsoleFixture console, List<RouteCheck> checks) throws Exception {
+    public static void assertNoViolations(ConsoleFixture console, List<RouteCheck> checks) throws Exception {
         ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
         HtmlCodeSniffer sniffer = new HtmlCodeSniffer();
         List<String> errors = new ArrayList<>();

@@ -1,12 +1,12 @@
 package org.chancery.engine.admin;
 
-import org.chancery.engine.DaemonThreads;
 import java.sql.Connection;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.ProcessAdminService.BatchAction;

@@ -103,7 +103,10 @@ record BatchRepository(Connection connection) {
 
     /** Returns the batches that apply a release's transitional rule. */
     List<StoredBatch> findByRelease(String releaseId) {
-        return Jdbc.strings(connection, "select BATCH_ from CH_BATCH_MANDATE where ENACTMENT_ = ? order by BATCH_", releaseId)
+        return Jdbc.strings(
+                        connection,
+                        "select BATCH_ from CH_BATCH_MANDATE where ENACTMENT_ = ? order by BATCH_",
+                        releaseId)
                 .stream()
                 .flatMap(id -> findById(id).stream())
                 .toList();
@@ -116,7 +119,11 @@ record BatchRepository(Connection connection) {
 
     /** Returns the numbers of the cases that the batch has completed, in batch order. */
     List<String> findCompletedCases(String id) {
-        return Jdbc.strings(connection, "select CASE_ from CH_BATCH_ITEM where BATCH_ = ? and STATE_ = ? order by PLACE_", id, DONE);
+        return Jdbc.strings(
+                connection,
+                "select CASE_ from CH_BATCH_ITEM where BATCH_ = ? and STATE_ = ? order by PLACE_",
+                id,
+                DONE);
     }
 
     /** Returns the cases completed by all batches with this subject and action. */
@@ -247,7 +254,10 @@ record BatchRepository(Connection connection) {
     }
 
     private Optional<OperationContext.ReleaseApproval> findReleaseApproval(String id) {
-        return Jdbc.first(connection, "select ENACTMENT_, PROPOSER_, APPROVER_ from CH_BATCH_MANDATE where BATCH_ = ?", row -> new OperationContext.ReleaseApproval(
-                                row.getString(1), row.getString(2), row.getString(3)), id);
+        return Jdbc.first(
+                connection,
+                "select ENACTMENT_, PROPOSER_, APPROVER_ from CH_BATCH_MANDATE where BATCH_ = ?",
+                row -> new OperationContext.ReleaseApproval(row.getString(1), row.getString(2), row.getString(3)),
+                id);
     }
 }

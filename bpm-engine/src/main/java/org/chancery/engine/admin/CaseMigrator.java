@@ -65,8 +65,7 @@ final class CaseMigrator {
                 .build()
                 .getInstructions()
                 .forEach(one -> unchanged.put(one.getSourceActivityId(), one.getTargetActivityId()));
-        this.rules = new MigrationMappingRules(
-                files.process(from), files.process(to), unchanged, request.renamed());
+        this.rules = new MigrationMappingRules(files.process(from), files.process(to), unchanged, request.renamed());
         this.mapped = rules.mapped();
     }
 
@@ -76,7 +75,12 @@ final class CaseMigrator {
     }
 
     static Optional<String> findDefinition(Connection connection, String service, int version) {
-        return Jdbc.first(connection, "select ID_ from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ = ?", row -> row.getString(1), service, version);
+        return Jdbc.first(
+                connection,
+                "select ID_ from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ = ?",
+                row -> row.getString(1),
+                service,
+                version);
     }
 
     /** Returns the mapping of each element with active cases, ordered by id. */

@@ -62,8 +62,7 @@ record CaseModifier(RunningCaseOperations cases, DeploymentResourceCache files) 
                 .distinct()
                 .filter(token -> move.cancel().contains(RunningCaseOperations.modelElementId(token)))
                 .forEach(change::cancelAllForActivity);
-        Map<String, ModelStep> steps =
-                files.process(file.definitionId()).steps();
+        Map<String, ModelStep> steps = files.process(file.definitionId()).steps();
         starts.forEach(id -> change.startBeforeActivity(
                 steps.get(id).multiInstance() ? id + RunningCaseOperations.MULTI_INSTANCE_SUFFIX : id));
         operation.record(

@@ -72,7 +72,11 @@ record IncidentNoteStore(
     /** Returns the note on a cause; empty if there is none or one of its subjects was erased. */
     Optional<Note> find(Connection connection, String cause) {
         record Row(byte[] ciphertext, String by, Instant at) {}
-        return Jdbc.first(connection, "select SEALED_, BY_, AT_ from CH_CAUSE_NOTE where CAUSE_ = ?", row -> new Row(row.getBytes(1), row.getString(2), Instant.ofEpochMilli(row.getLong(3))), cause)
+        return Jdbc.first(
+                        connection,
+                        "select SEALED_, BY_, AT_ from CH_CAUSE_NOTE where CAUSE_ = ?",
+                        row -> new Row(row.getBytes(1), row.getString(2), Instant.ofEpochMilli(row.getLong(3))),
+                        cause)
                 .flatMap(row -> decrypt(cause, row.ciphertext()).map(text -> new Note(text, row.by(), row.at())));
     }
 
@@ -102,7 +106,10 @@ record IncidentNoteStore(
         try {
             return validator.validate(connection, cases(connection, cause, Integer.MAX_VALUE), text);
         } catch (InvalidInput invalid) {
-            throw new InvalidInput("note", "operation.note", Map.of(
+            throw new InvalidInput(
+                    "note",
+                    "operation.note",
+                    Map.of(
                             "min",
                             CaseCertificationService.MIN_REASON_LENGTH,
                             "max",

@@ -1,6 +1,7 @@
 package org.chancery.engine.admin;
 
 import static org.chancery.engine.identity.ApprovalPolicy.DEVIATION;
+
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,8 @@ public record MigrationDeviationRecorder(CaseCertificationService certification,
                 .filter(one -> one.reason() == operation.reason())
                 .toList();
         List<OperationContext> others = proposed.stream()
-                .filter(one -> DEVIATION.isSecondPerson(operation.actor(), one.actor().personId()))
+                .filter(one ->
+                        DEVIATION.isSecondPerson(operation.actor(), one.actor().personId()))
                 .toList();
         if (others.isEmpty()) {
             throw new NotPermitted(proposed.isEmpty() ? "operation.no-ground" : DEVIATION.samePersonCode(), Map.of());

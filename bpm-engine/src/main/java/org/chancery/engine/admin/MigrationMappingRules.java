@@ -85,9 +85,10 @@ final class MigrationMappingRules {
             return Optional.empty(); // the analyst may reorder steps
         }
         Set<String> reachable = new StepGraph(to).reachableForward(List.of(target));
-        boolean skipsMandatoryStep = new StepGraph(from).pendingMandatorySteps(List.of(element)).stream()
-                .map(id -> mapped.getOrDefault(id, id))
-                .anyMatch(id -> to.steps().containsKey(id) && !reachable.contains(id));
+        boolean skipsMandatoryStep = new StepGraph(from)
+                .pendingMandatorySteps(List.of(element)).stream()
+                        .map(id -> mapped.getOrDefault(id, id))
+                        .anyMatch(id -> to.steps().containsKey(id) && !reachable.contains(id));
         return skipsMandatoryStep ? Optional.of("operation.mapping-passes") : Optional.empty();
     }
 

@@ -1,6 +1,5 @@
 package org.chancery.engine.admin;
 
-import org.chancery.engine.identity.ApprovalPolicy;
 import java.sql.Connection;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -10,6 +9,7 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ProcessAdminService.BatchAction;
 import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.identity.ApprovalPolicy;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 

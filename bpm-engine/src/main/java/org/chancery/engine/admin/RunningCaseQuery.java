@@ -46,8 +46,12 @@ record RunningCaseQuery(Connection connection) {
         String state = request.act() == BatchAction.MIGRATE
                 ? ""
                 : " and e.SUSPENSION_STATE_ " + (request.act() == BatchAction.RESUME ? "= " : "<> ") + SUSPENDED;
-        return Jdbc.strings(connection, "select distinct c.NUMBER_, c.STARTED_AT_" + RUNNING
+        return Jdbc.strings(
+                connection,
+                "select distinct c.NUMBER_, c.STARTED_AT_" + RUNNING
                         + " join ACT_RE_PROCDEF d on d.ID_ = e.PROC_DEF_ID_" + " where d.KEY_ = ? and d.VERSION_ = ?"
-                        + state + " order by c.STARTED_AT_, c.NUMBER_", request.subject(), request.from());
+                        + state + " order by c.STARTED_AT_, c.NUMBER_",
+                request.subject(),
+                request.from());
     }
 }

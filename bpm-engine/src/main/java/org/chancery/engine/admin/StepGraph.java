@@ -77,7 +77,8 @@ final class StepGraph {
 
     /** Returns the user tasks, call activities and timers ahead of these tokens, ignoring boundary events. */
     Set<String> pendingMandatorySteps(Collection<String> tokens) {
-        Set<String> pending = GraphSearch.reachable(tokens.stream(), current -> withoutBackEdges(current, normalTargets(current)));
+        Set<String> pending =
+                GraphSearch.reachable(tokens.stream(), current -> withoutBackEdges(current, normalTargets(current)));
         pending.removeIf(id -> !is(id, Kind.TASK, Kind.CALL, Kind.TIMER));
         return pending;
     }

@@ -1,6 +1,5 @@
 package org.chancery.engine.backtest;
 
-import org.chancery.engine.DaemonThreads;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.BusinessCalendar;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;

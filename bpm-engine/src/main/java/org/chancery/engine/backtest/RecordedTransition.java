@@ -36,7 +36,8 @@ record RecordedTransition(
         ParsedRecord record = new ParsedRecord(leaf, decryptor);
         Optional<PrivatePart> part = isFullyPublic(record) ? Optional.empty() : record.privatePart();
         Map<Integer, Map<String, String>> verifiedValues = new HashMap<>();
-        for (CommittedValue value : part.map(found -> CommittedValueResolver.resolve(leaf, found, salt, ParsedRecord::transitions))
+        for (CommittedValue value : part.map(
+                        found -> CommittedValueResolver.resolve(leaf, found, salt, ParsedRecord::transitions))
                 .orElse(List.of())) {
             value.opened()
                     .ifPresent(verified -> verifiedValues

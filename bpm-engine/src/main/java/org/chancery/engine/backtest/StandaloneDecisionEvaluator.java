@@ -1,8 +1,8 @@
 package org.chancery.engine.backtest;
 
-import org.chancery.engine.DecisionResult;
 import java.util.HashMap;
 import java.util.Map;
+import org.chancery.engine.DecisionResult;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.conformance.DmnDecision;
 import org.chancery.engine.conformance.ExpressionResult;

@@ -1,6 +1,5 @@
 package org.chancery.engine.cases;
 
-import org.chancery.engine.identity.ApprovalPolicy;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,7 @@ import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.conformance.CaseConformance;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.identity.ApprovalPolicy;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseLeafRepository;

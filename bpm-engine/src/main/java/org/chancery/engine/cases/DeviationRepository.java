@@ -72,8 +72,7 @@ final class DeviationRepository {
     /** @return false, with nothing changed, if the deviation is already confirmed */
     boolean confirm(FindingRef deviation, int number, Person by) {
         return findConfirmation(deviation).isEmpty()
-                && registers.putIfAbsent(
-                        CONFIRMED, key(deviation), toJson(by, "number", String.valueOf(number)));
+                && registers.putIfAbsent(CONFIRMED, key(deviation), toJson(by, "number", String.valueOf(number)));
     }
 
     private String key(FindingRef deviation) {

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import org.chancery.ledger.Sha256;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.ConformanceCheckerFactory;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.Sha256;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,30 +1,30 @@
 package org.chancery.engine.delegation;
 
-import org.chancery.engine.organisation.OrgChartRepository;
-import org.chancery.engine.identity.TaskAssignment;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.Actor.Role;
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import java.util.Set;
-import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
-import org.chancery.engine.task.UserTaskPermissions;
-import org.chancery.engine.task.TaskAuthorizationSession;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.organisation.StaffRepository;
-import org.chancery.engine.EngineException.NotPermitted;
-import java.util.Optional;
-import java.util.Map;
 import java.sql.Connection;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.EngineException.NotFound;
+import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.OrganisationService;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.organisation.OrgChartRepository;
+import org.chancery.engine.organisation.StaffRepository;
+import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.task.DefaultUserTaskService;
+import org.chancery.engine.task.TaskAuthorizationSession;
+import org.chancery.engine.task.UserTaskPermissions;
+import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /**
  * Assigns and delegates tasks, and manages departments, positions and their holders. The guard inside the engine
@@ -73,9 +73,6 @@ public final class DefaultOrganisationService implements OrganisationService {
     public List<String> substitutableUsers(Actor actor) {
         return substitutions.substitutableUsers(actor);
     }
-
-
-
 
     @Override
     public void assign(Actor actor, String taskId, String to) {
@@ -170,9 +167,6 @@ public final class DefaultOrganisationService implements OrganisationService {
                 && rights.canSee()
                 && !rights.assignment().groups().isEmpty();
     }
-
-
-
 
     @Override
     public OrgChart chart(Actor actor) {

@@ -1,7 +1,5 @@
 package org.chancery.engine.documents;
 
-import org.chancery.engine.identity.CommandIdContext;
-import org.chancery.engine.AesGcm;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -12,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.chancery.engine.Actor;
+import org.chancery.engine.AesGcm;
 import org.chancery.engine.DocumentService.Content;
 import org.chancery.engine.DocumentService.Document;
 import org.chancery.engine.DocumentService.State;
@@ -20,6 +19,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 

@@ -1,9 +1,9 @@
 package org.chancery.engine.documents;
 
-import org.chancery.engine.identity.CommandIdContext;
 import java.sql.Connection;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DocumentService.InternalStatus;
+import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.Jdbc;
 
 /** Stores each organisation's internal status for a case in {@code CH_INTERNAL_STATUS}. */

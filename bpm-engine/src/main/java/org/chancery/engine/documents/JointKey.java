@@ -1,7 +1,5 @@
 package org.chancery.engine.documents;
 
-import org.chancery.engine.AesGcm;
-import org.chancery.ledger.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -16,7 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import javax.crypto.AEADBadTagException;
+import org.chancery.engine.AesGcm;
 import org.chancery.engine.EngineException;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -105,7 +105,6 @@ public final class JointKey {
     private byte[] encryptionKey() {
         return Sha256.hmac(secret, "seal");
     }
-
 
     /** HMAC-SHA-256 of the content under the salt, base64url. */
     static String commitment(byte[] salt, byte[] content) {

@@ -1,6 +1,5 @@
 package org.chancery.engine.documents;
 
-import org.chancery.engine.identity.CommandIdContext;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -24,6 +23,7 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
+import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;

@@ -64,8 +64,12 @@ final class UploadQuotaChecker {
     }
 
     private long bytesUploadedInYear(Connection connection, String applicant) {
-        return Jdbc.number(connection, "select coalesce(sum(d.SIZE_), 0) from CH_CASE c"
-                                + " join CH_DOCUMENT d on d.CASE_NUMBER_ = c.NUMBER_"
-                                + " where c.APPLICANT_ = ? and d.BY_ = c.APPLICANT_ and d.AT_ > ?", applicant, clock.instant().minus(YEAR));
+        return Jdbc.number(
+                connection,
+                "select coalesce(sum(d.SIZE_), 0) from CH_CASE c"
+                        + " join CH_DOCUMENT d on d.CASE_NUMBER_ = c.NUMBER_"
+                        + " where c.APPLICANT_ = ? and d.BY_ = c.APPLICANT_ and d.AT_ > ?",
+                applicant,
+                clock.instant().minus(YEAR));
     }
 }

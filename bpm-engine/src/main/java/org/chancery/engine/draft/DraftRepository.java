@@ -61,7 +61,11 @@ public record DraftRepository(Connection connection) {
     }
 
     Optional<Draft> findLastReleased(String service) {
-        return Jdbc.first(connection, SELECT_ALL + "where STATE_ = 'ENACTED' and SERVICE_ = ? order by CHANGED_AT_ desc, ID_ limit 1", DraftRepository::mapRow, service);
+        return Jdbc.first(
+                connection,
+                SELECT_ALL + "where STATE_ = 'ENACTED' and SERVICE_ = ? order by CHANGED_AT_ desc, ID_ limit 1",
+                DraftRepository::mapRow,
+                service);
     }
 
     void insert(Draft draft) {
@@ -93,8 +97,7 @@ public record DraftRepository(Connection connection) {
     }
 
     private Draft requireOne(String query, String id) {
-        return Jdbc.first(connection, query, DraftRepository::mapRow, id)
-                .orElseThrow(() -> new NotFound("draft", id));
+        return Jdbc.first(connection, query, DraftRepository::mapRow, id).orElseThrow(() -> new NotFound("draft", id));
     }
 
     private static Draft mapRow(ResultSet row) throws SQLException {

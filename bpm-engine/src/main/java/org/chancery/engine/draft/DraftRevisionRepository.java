@@ -104,7 +104,11 @@ public record DraftRevisionRepository(Connection connection) {
     }
 
     private void requireExists(ModelRevisionRef.DraftRevision revision) {
-        if (!Jdbc.exists(connection, "select NUMBER_ from CH_MODEL_REVISION where DRAFT_ = ? and NUMBER_ = ?", revision.draft(), (long) revision.revision())) {
+        if (!Jdbc.exists(
+                connection,
+                "select NUMBER_ from CH_MODEL_REVISION where DRAFT_ = ? and NUMBER_ = ?",
+                revision.draft(),
+                (long) revision.revision())) {
             throw new NotFound("draft", revision.text());
         }
     }

@@ -1,17 +1,17 @@
 package org.chancery.engine.draft;
 
-import org.chancery.engine.identity.ApprovalPolicy;
 import java.util.List;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.identity.ApprovalPolicy;
 
 /** Authorises access to the workbench. */
 public final class WorkbenchPermissions {
 
     /** Whoever may edit drafts may also approve the releases of others. */
-    public static final ApprovalPolicy APPROVAL =
-            new ApprovalPolicy(List.of(Role.ADMINISTRATOR, Role.ANALYST), "workbench.analysts-only", "enactment.same-person");
+    public static final ApprovalPolicy APPROVAL = new ApprovalPolicy(
+            List.of(Role.ADMINISTRATOR, Role.ANALYST), "workbench.analysts-only", "enactment.same-person");
 
     private WorkbenchPermissions() {}
 

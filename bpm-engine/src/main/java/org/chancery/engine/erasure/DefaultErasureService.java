@@ -1,6 +1,7 @@
 package org.chancery.engine.erasure;
 
 import static org.chancery.engine.erasure.ErasureApprovalPolicy.APPROVAL;
+
 import java.sql.Connection;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -129,8 +130,7 @@ public final class DefaultErasureService implements ErasureService {
                     List.of(),
                     List.of());
             erasures.insert(requested);
-            new ErasureEventRecorder(connection, caseEntity)
-                    .recordRequest(requested, subjects.keysToErase(personId));
+            new ErasureEventRecorder(connection, caseEntity).recordRequest(requested, subjects.keysToErase(personId));
             return requested.id();
         });
     }
@@ -183,16 +183,15 @@ public final class DefaultErasureService implements ErasureService {
             requireNotApplicant(actor, caseEntity);
             CaseDataSubjects subjects = subjects(connection, caseEntity);
             subjects.require(erasure.person());
-            List<CaseEntity> affected = ErasureHoldPolicy.affectedCases(
-                    new CaseRepository(connection), caseEntity, erasure.person());
+            List<CaseEntity> affected =
+                    ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, erasure.person());
             holds.requireValidBasis(erasure.legalBasis(), affected);
             ErasureHoldPolicy.requireOverridden(
                     holds.findHolds(affected), ErasureHoldPolicy.overriddenBy(erasure, affected));
             Set<String> resolved = subjects.keysToErase(erasure.person());
             new ErasureRepository(connection)
                     .markDecided(erasureId, State.CONFIRMED, actor.personId(), clock.instant(), resolved);
-            new ErasureEventRecorder(connection, caseEntity)
-                    .recordConfirmation(erasure, actor.personId(), resolved);
+            new ErasureEventRecorder(connection, caseEntity).recordConfirmation(erasure, actor.personId(), resolved);
         });
         executor.tryExecute(erasureId);
         return transactions.run(connection -> new ErasureRepository(connection)

@@ -1,12 +1,12 @@
 package org.chancery.engine.erasure;
 
 import java.util.List;
-import org.chancery.engine.identity.ApprovalPolicy;
 import java.util.Map;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.ErasureService.Progress;
 import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.identity.ApprovalPolicy;
 
 /** Enforces that an erasure of any kind is decided once, by a data officer who did not request it. */
 public final class ErasureApprovalPolicy {

@@ -41,7 +41,8 @@ public final class CommittedValueResolver {
      * @return each with its salt and value, unless the value is not in the private part
      */
     public static List<CommittedValue> resolveAll(Leaf leaf, PrivatePart part, byte[] caseSalt) {
-        return resolve(leaf, part, caseSalt, record -> record.publicTransitions().toList());
+        return resolve(
+                leaf, part, caseSalt, record -> record.publicTransitions().toList());
     }
 
     /** Like {@link #resolveAll}, for the selected list of the record's transitions. */
@@ -54,7 +55,8 @@ public final class CommittedValueResolver {
         List<CommittedValue> all = new ArrayList<>();
         for (int number = 0; number < transitions.size(); number++) {
             JsonNode set = transitions.get(number).members().path("set");
-            for (String name : set.propertyStream().map(Map.Entry::getKey).sorted().toList()) {
+            for (String name :
+                    set.propertyStream().map(Map.Entry::getKey).sorted().toList()) {
                 String commitment = set.get(name).asText();
                 all.add(new CommittedValue(number, name, values.findDisclosure(number, name, commitment)));
             }

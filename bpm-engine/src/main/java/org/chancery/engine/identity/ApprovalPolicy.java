@@ -1,8 +1,8 @@
 package org.chancery.engine.identity;
 
-import org.chancery.engine.Actor;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.NotPermitted;
 
@@ -17,8 +17,8 @@ import org.chancery.engine.EngineException.NotPermitted;
 public record ApprovalPolicy(List<Role> roles, String roleCode, String samePersonCode) {
 
     /** Recording a deviation, in one case or in a batch. A user with both roles acts as an auditor. */
-    public static final ApprovalPolicy DEVIATION =
-            new ApprovalPolicy(List.of(Role.AUDITOR, Role.ADMINISTRATOR), "deviation.not-authorised", "deviation.same-person");
+    public static final ApprovalPolicy DEVIATION = new ApprovalPolicy(
+            List.of(Role.AUDITOR, Role.ADMINISTRATOR), "deviation.not-authorised", "deviation.same-person");
 
     /**
      * Returns the role in which the user acts.

@@ -45,7 +45,6 @@ public final class CommandIdContext {
         return next().orElseGet(UUID::randomUUID);
     }
 
-
     /** Marks the id as used, so further records of the command get their own ids. */
     public static void markCommitted(UUID record) {
         CommandIdContext command = CURRENT.get();

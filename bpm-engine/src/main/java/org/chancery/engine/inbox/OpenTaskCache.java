@@ -139,8 +139,11 @@ final class OpenTaskCache {
     private void loadNextBatch() {
         List<String> ids = transactions.run(connection -> reload(
                 connection,
-                Jdbc.strings(connection, "select ID_ from ACT_RU_TASK where ID_ > ? order by ID_ fetch next " + BATCH_SIZE
-                                + " rows only", loadCursor.orElseThrow())));
+                Jdbc.strings(
+                        connection,
+                        "select ID_ from ACT_RU_TASK where ID_ > ? order by ID_ fetch next " + BATCH_SIZE
+                                + " rows only",
+                        loadCursor.orElseThrow())));
         loadCursor = ids.size() < BATCH_SIZE ? Optional.empty() : Optional.of(ids.getLast());
     }
 

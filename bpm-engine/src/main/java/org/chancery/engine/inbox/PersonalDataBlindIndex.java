@@ -1,7 +1,5 @@
 package org.chancery.engine.inbox;
 
-import org.chancery.engine.AesGcm;
-import org.chancery.ledger.Sha256;
 import static org.chancery.engine.json.JsonCodec.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -13,9 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.AesGcm;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**

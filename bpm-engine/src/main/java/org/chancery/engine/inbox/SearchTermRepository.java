@@ -24,7 +24,11 @@ record SearchTermRepository(Connection connection) {
      * @return the submission time; empty while the case is being submitted
      */
     Optional<Instant> lock(String rootId) {
-        return Jdbc.first(connection, "select STARTED_AT_ from CH_CASE where ROOT_ID_ = ? for update", row -> Instant.ofEpochMilli(row.getLong(1)), rootId);
+        return Jdbc.first(
+                connection,
+                "select STARTED_AT_ from CH_CASE where ROOT_ID_ = ? for update",
+                row -> Instant.ofEpochMilli(row.getLong(1)),
+                rootId);
     }
 
     /** @param text the new value; empty to remove the term */

@@ -36,8 +36,12 @@ final class TaskChangeSet {
     Set<String> taskIds(Connection connection, TaskIndex index) {
         Set<String> numbers = new HashSet<>(cases);
         // An applicant has one key for all their cases.
-        erasures.forEach(erasure -> numbers.addAll(Jdbc.strings(connection, "select CASE_NUMBER_ from CH_ERASURE where ID_ = ? union select c.NUMBER_ from CH_ERASURE e"
-                        + " join CH_CASE c on c.APPLICANT_ = e.PERSON_ID_ where e.ID_ = ?", erasure, erasure)));
+        erasures.forEach(erasure -> numbers.addAll(Jdbc.strings(
+                connection,
+                "select CASE_NUMBER_ from CH_ERASURE where ID_ = ? union select c.NUMBER_ from CH_ERASURE e"
+                        + " join CH_CASE c on c.APPLICANT_ = e.PERSON_ID_ where e.ID_ = ?",
+                erasure,
+                erasure)));
         Set<String> ids = new HashSet<>(tasks);
         numbers.forEach(number -> ids.addAll(index.findIdsByCase(number)));
         return ids;

@@ -62,7 +62,11 @@ record LoginRepository(Connection connection, LoginCipher cipher) {
     }
 
     Optional<String> findFederatedAccount(String person) {
-        return Jdbc.first(connection, "select ACCOUNT_ from CH_LOGIN_GUEST where PERSON_ = ?", row -> row.getBytes(1), person)
+        return Jdbc.first(
+                        connection,
+                        "select ACCOUNT_ from CH_LOGIN_GUEST where PERSON_ = ?",
+                        row -> row.getBytes(1),
+                        person)
                 .flatMap(ciphertext -> cipher.decrypt(person, person, ciphertext));
     }
 

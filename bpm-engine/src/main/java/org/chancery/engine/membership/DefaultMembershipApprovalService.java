@@ -1,6 +1,5 @@
 package org.chancery.engine.membership;
 
-import org.chancery.engine.identity.ApprovalPolicy;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.chancery.engine.EngineException.NotCurrent;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.identity.ApprovalPolicy;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.register.RegisterRepository;

@@ -82,8 +82,7 @@ record CaseMessage(String id, String name, Leaf leaf, int position, String recip
                     withheld.forEachEntry(
                             (path, value) -> fields.put(path.substring(FACT.length()), ParsedRecord.toValue(value)));
                     String recipient = String.valueOf(fields.remove(RECIPIENT));
-                    return new CaseMessage(
-                            id, recorded.get(position).text("name"), leaf, position, recipient, fields);
+                    return new CaseMessage(id, recorded.get(position).text("name"), leaf, position, recipient, fields);
                 });
     }
 
@@ -101,8 +100,7 @@ record CaseMessage(String id, String name, Leaf leaf, int position, String recip
     }
 
     private static boolean matches(ParsedTransition transition, String type, String id) {
-        return type.equals(transition.type())
-                && id.equals(transition.text("message"));
+        return type.equals(transition.type()) && id.equals(transition.text("message"));
     }
 
     /** Adds this message's id and name to a transition. */

@@ -17,7 +17,8 @@ import org.chancery.engine.persistence.TransactionRunner;
 public final class DefaultModelCheckService implements ModelCheckService {
 
     /** Rules whose findings do not block a release. */
-    private static final List<ModelRule> WARNINGS = List.of(ModelRule.eachElement(DecisionRules::checkBinding), DecisionRules.analyseTables(Result::warnings));
+    private static final List<ModelRule> WARNINGS =
+            List.of(ModelRule.eachElement(DecisionRules::checkBinding), DecisionRules.analyseTables(Result::warnings));
 
     private final TransactionRunner transactions;
     private final ModelRuleChecker checker;

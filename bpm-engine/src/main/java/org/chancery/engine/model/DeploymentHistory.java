@@ -89,7 +89,8 @@ public record DeploymentHistory(ProcessEngine engine, DeploymentResourceCache fi
 
     static Stream<ModelFile> parseReadable(ModelFiles files, String suffix) {
         return files.filterBySuffix(suffix).entrySet().stream()
-                .flatMap(file -> ModelFile.tryRead(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8)));
+                .flatMap(
+                        file -> ModelFile.tryRead(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8)));
     }
 
     /**

@@ -52,7 +52,8 @@ public final class DeploymentResourceCache {
 
     /** Clears the cache, in case it was filled from corrupt rows. */
     public void clear() {
-        List.of(deployments, definitions, processes, controlTerms, forms, messages).forEach(Map::clear);
+        List.of(deployments, definitions, processes, controlTerms, forms, messages)
+                .forEach(Map::clear);
     }
 
     /** Returns the parsed process of a definition. */

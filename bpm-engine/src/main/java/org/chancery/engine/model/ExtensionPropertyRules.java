@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.TwinTopics;
 import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
@@ -9,6 +8,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineModule;
 import org.chancery.engine.EngineModules;
+import org.chancery.engine.TwinTopics;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.PublicFacts;
@@ -88,8 +88,7 @@ final class ExtensionPropertyRules {
         return BpmnDom.is(element, "process")
                         && EngineModules.collect(EngineModule::followUpProcesses)
                                 .contains(element.getAttribute("id"))
-                || BpmnDom.is(element, "startEvent")
-                        && BpmnDom.formKey(element).isPresent()
+                || BpmnDom.is(element, "startEvent") && BpmnDom.formKey(element).isPresent()
                 || BpmnDom.extension(element, "assignee")
                         .map(String::strip)
                         .equals(Optional.of(TaskAssignmentRule.APPLICANT));

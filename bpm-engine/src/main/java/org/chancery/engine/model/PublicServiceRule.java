@@ -82,7 +82,8 @@ final class PublicServiceRule implements ModelRule {
         }
     }
 
-    private record ServiceCheck(BpmnScope process, ReachabilityGraph graph, Function<BpmnNode, Stream<Effects>> effects) {
+    private record ServiceCheck(
+            BpmnScope process, ReachabilityGraph graph, Function<BpmnNode, Stream<Effects>> effects) {
 
         List<Violation> violations(List<String> missingFollowUps) {
             Set<BpmnNode> all = graph.reachableFrom(graph.starts(), node -> false);
@@ -108,8 +109,7 @@ final class PublicServiceRule implements ModelRule {
         }
 
         private Stream<Violation> checkEnd(Set<BpmnNode> all, List<String> missingFollowUps) {
-            if (all.stream()
-                    .noneMatch(node -> node.is("endEvent") && node.scope() == process)) {
+            if (all.stream().noneMatch(node -> node.is("endEvent") && node.scope() == process)) {
                 return Stream.of(new Violation(process.element(), "service.never-ends"));
             }
             return missingFollowUps.stream()
@@ -127,8 +127,8 @@ final class PublicServiceRule implements ModelRule {
                     .flatMap(Function.identity())
                     .toList();
             return graph.reachableFrom(automaticTriggers, PublicServiceRule::isDepartmentTask).stream()
-                    .filter(node -> effects.apply(node)
-                            .anyMatch(one -> one.statuses().contains(Status.REFUSED)))
+                    .filter(node ->
+                            effects.apply(node).anyMatch(one -> one.statuses().contains(Status.REFUSED)))
                     .filter(node -> graph.reachableFrom(List.of(node), none -> false).stream()
                             .noneMatch(PublicServiceRule::isDepartmentTask))
                     .map(node -> new Violation(node.element(), "service.refused-by-machine"));

@@ -28,7 +28,8 @@ final class ReferenceRule implements ModelRule {
                 .collect(Collectors.toSet());
         ElementRule missing = (all, file, element) -> {
             Optional<String> called = calledElement(element)
-                    .filter(key -> hasDeploymentBinding(element) || !all.isDeployed().test(key));
+                    .filter(key ->
+                            hasDeploymentBinding(element) || !all.isDeployed().test(key));
             Optional<String> decision = BpmnDom.extension(element, "decisionRef");
             return Stream.of(
                             findMissing(file, element, "form", BpmnDom.formKey(element), forms),

@@ -61,7 +61,8 @@ final class StartMessageRule implements ModelRule {
                 .filter(element -> BpmnDom.is(element, "message")
                         && !element.getAttribute("name").isEmpty())
                 .forEach(element -> names.put(element.getAttribute("id"), element.getAttribute("name")));
-        return file.graph().executableProcesses()
+        return file.graph()
+                .executableProcesses()
                 .flatMap(process -> BpmnDom.children(process, "startEvent")
                         .flatMap(event -> BpmnDom.children(event)
                                 .flatMap(definition ->

@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.TwinTopics;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaPolicy.Days;
+import org.chancery.engine.TwinTopics;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;

@@ -1,7 +1,7 @@
 package org.chancery.engine.node;
 
-import org.chancery.engine.DaemonThreads;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.chancery.engine.DaemonThreads;
 
 /** Deploys new or changed services once: at start-up, or when a standby first becomes leader. */
 public final class StartupDeployer {

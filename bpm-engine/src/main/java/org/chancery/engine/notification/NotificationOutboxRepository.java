@@ -63,7 +63,12 @@ record NotificationOutboxRepository(Connection connection) {
     }
 
     boolean isClaimed(Item item, String claimId) {
-        return Jdbc.strings(connection, "select CLAIM_ from CH_NOTICE_OUTBOX" + BY_KEY, item.caseNumber(), item.number(), item.channel())
+        return Jdbc.strings(
+                        connection,
+                        "select CLAIM_ from CH_NOTICE_OUTBOX" + BY_KEY,
+                        item.caseNumber(),
+                        item.number(),
+                        item.channel())
                 .contains(claimId);
     }
 

@@ -41,13 +41,17 @@ record NotificationRepository(Connection connection) {
     }
 
     NotifiedState findLatest(String caseNumber) {
-        return Jdbc.first(connection, "select * from CH_NOTICE where CASE_NUMBER_ = ? order by NUMBER_ desc fetch first 1 rows only", row -> new NotifiedState(
+        return Jdbc.first(
+                        connection,
+                        "select * from CH_NOTICE where CASE_NUMBER_ = ? order by NUMBER_ desc fetch first 1 rows only",
+                        row -> new NotifiedState(
                                 row.getInt("NUMBER_"),
                                 Kind.valueOf(row.getString("KIND_")),
                                 Status.valueOf(row.getString("STATUS_")),
                                 Jdbc.instant(row, "PROMISED_AT_"),
                                 Jdbc.instant(row, "STATUTORY_AT_"),
-                                Jdbc.instant(row, "PAUSED_AT_")), caseNumber)
+                                Jdbc.instant(row, "PAUSED_AT_")),
+                        caseNumber)
                 .orElse(NotifiedState.INITIAL);
     }
 
@@ -97,8 +101,12 @@ record NotificationRepository(Connection connection) {
      * rows.
      */
     List<String> findOverdueCases(Instant now, int limit) {
-        return Jdbc.strings(connection, "select CASE_NUMBER_ from CH_NOTICE where WATCH_AT_ > 0 and WATCH_AT_ < ?"
-                        + " order by WATCH_AT_ fetch first ? rows only", now, limit);
+        return Jdbc.strings(
+                connection,
+                "select CASE_NUMBER_ from CH_NOTICE where WATCH_AT_ > 0 and WATCH_AT_ < ?"
+                        + " order by WATCH_AT_ fetch first ? rows only",
+                now,
+                limit);
     }
 
     boolean isOverdue(String caseNumber, int number, Instant now) {

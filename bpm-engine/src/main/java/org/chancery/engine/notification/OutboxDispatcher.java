@@ -1,6 +1,5 @@
 package org.chancery.engine.notification;
 
-import org.chancery.engine.DaemonThreads;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -13,6 +12,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.NotificationChannel;

@@ -1,8 +1,8 @@
 package org.chancery.engine.persistence;
 
-import org.chancery.engine.Actor;
 import java.time.Instant;
 import java.util.Optional;
+import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 
 /**

@@ -85,7 +85,12 @@ public record CaseHistoryService(ProcessEngine engine) {
 
     /** Returns a variable's value from the first scope of the process instance in which it is not {@code null}. */
     public Optional<Object> findVariable(String processId, String name) {
-        return history().createHistoricVariableInstanceQuery().processInstanceId(processId).variableName(name).list().stream()
+        return history()
+                .createHistoricVariableInstanceQuery()
+                .processInstanceId(processId)
+                .variableName(name)
+                .list()
+                .stream()
                 .flatMap(variable -> Stream.ofNullable(variable.getValue()))
                 .findFirst();
     }

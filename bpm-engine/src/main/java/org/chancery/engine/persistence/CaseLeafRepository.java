@@ -37,15 +37,18 @@ public record CaseLeafRepository(Connection connection) {
 
     /** Returns the number of the case that a leaf belongs to; empty if it belongs to none or several. */
     public Optional<String> findSingleCase(long leaf) {
-        List<String> cases =
-                Jdbc.strings(connection, "select CASE_ from CH_LEAF_CASE where LEAF_ = ?", leaf);
+        List<String> cases = Jdbc.strings(connection, "select CASE_ from CH_LEAF_CASE where LEAF_ = ?", leaf);
         return cases.size() == 1 ? Optional.of(cases.getFirst()) : Optional.empty();
     }
 
     /** Returns the case's public pseudonym: 16 bytes of the salt-keyed HMAC-SHA-256 of its number, in base64url. */
     public Optional<String> pseudonym(String rootId) {
         record Salted(String number, byte[] salt) {}
-        return Jdbc.first(connection, "select NUMBER_, SALT_ from CH_CASE_SALT where ROOT_ = ?", row -> new Salted(row.getString(1), row.getBytes(2)), rootId)
+        return Jdbc.first(
+                        connection,
+                        "select NUMBER_, SALT_ from CH_CASE_SALT where ROOT_ = ?",
+                        row -> new Salted(row.getString(1), row.getBytes(2)),
+                        rootId)
                 .map(found -> RecordDigests.pseudonym(found.salt(), found.number()));
     }
 }

@@ -1,6 +1,5 @@
 package org.chancery.engine.persistence;
 
-import java.util.Collections;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -8,6 +7,7 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.EngineException;
@@ -72,7 +72,6 @@ public final class Jdbc {
     public static String placeholders(int count) {
         return String.join(", ", Collections.nCopies(count, "?"));
     }
-
 
     /** Translates an SQL exception, preserving the commit gate's reason if the gate rejected the statement. */
     public static EngineException translate(SQLException e) {

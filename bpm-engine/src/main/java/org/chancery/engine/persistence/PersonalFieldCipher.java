@@ -1,7 +1,5 @@
 package org.chancery.engine.persistence;
 
-import org.chancery.engine.AesGcm;
-import org.chancery.ledger.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -9,8 +7,10 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import javax.crypto.AEADBadTagException;
+import org.chancery.engine.AesGcm;
 import org.chancery.ledger.CommittedValue.PersonalField;
 import org.chancery.ledger.Salt;
+import org.chancery.ledger.Sha256;
 
 /**
  * Encrypts a personal field with AES-256-GCM under the subject key (NIST SP 800-38D). The output is a 12-byte random

@@ -1,21 +1,21 @@
 package org.chancery.engine.persistence;
 
-import java.util.function.Consumer;
-import org.chancery.engine.identity.CommandIdContext;
-import org.chancery.engine.RecordId;
-import java.util.UUID;
-import java.util.function.BiConsumer;
 import java.sql.Connection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.RecordId;
 import org.chancery.engine.gate.CommitRejectedException;
 import org.chancery.engine.gate.DatabaseOutageClassifier;
 import org.chancery.engine.gate.RedactedException;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.identity.CommandIdContext;
 import org.operaton.bpm.engine.BadUserRequestException;
 import org.operaton.bpm.engine.OptimisticLockingException;
 import org.operaton.bpm.engine.SuspendedEntityInteractionException;
@@ -85,7 +85,6 @@ public final class TransactionRunner {
             return null;
         };
     }
-
 
     /**
      * Like {@link #run}, with up to ten attempts on optimistic locking conflicts, e.g. when concurrently completed

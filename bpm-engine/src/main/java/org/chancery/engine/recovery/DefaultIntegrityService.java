@@ -75,7 +75,7 @@ public final class DefaultIntegrityService implements IntegrityService, AutoClos
         eligibility = ledger.messaging()
                 .map(members -> LeaderEligibilityMonitor.start(
                         members, recovery.candidacy(), () -> scanner.findings().count() > 0));
-        }
+    }
 
     /** Snapshots are only for peers, since this node has its own ledger state. */
     private static Optional<StateSnapshotWriter> createSnapshotWriter(EngineConfig config, Ledger ledger) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.UUID;
 import org.chancery.engine.AuditReport.Difference;
 import org.chancery.engine.RowRestoration;
-import org.chancery.ledger.Sha256;
 import org.chancery.engine.rowimage.TableDefinition;
+import org.chancery.ledger.Sha256;
 
 /**
  * A live row that differs from the ledger.

@@ -1,11 +1,11 @@
 package org.chancery.engine.recovery;
 
-import org.chancery.engine.DaemonThreads;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.gate.GatedDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,8 +67,7 @@ final class GateStateNotifier {
     void notifyClosed() {
         if (notifiedOpen) {
             notifiedOpen = false;
-            closing = Optional.of(
-                    DaemonThreads.named("gate-closing").start(listener::onClosed));
+            closing = Optional.of(DaemonThreads.named("gate-closing").start(listener::onClosed));
         }
     }
 

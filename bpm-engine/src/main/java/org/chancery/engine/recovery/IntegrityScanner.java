@@ -1,6 +1,5 @@
 package org.chancery.engine.recovery;
 
-import org.chancery.engine.DaemonThreads;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.StateHash;
 import org.chancery.engine.gate.CommitGate;
@@ -97,9 +97,8 @@ public final class IntegrityScanner implements AutoCloseable {
         this.clock = clock;
         this.file = file;
         this.interval = interval;
-        this.thread = DaemonThreads.named("self-check")
-                .priority(Thread.MIN_PRIORITY)
-                .unstarted(this::run);
+        this.thread =
+                DaemonThreads.named("self-check").priority(Thread.MIN_PRIORITY).unstarted(this::run);
     }
 
     /**

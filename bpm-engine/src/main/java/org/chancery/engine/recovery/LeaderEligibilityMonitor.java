@@ -1,11 +1,11 @@
 package org.chancery.engine.recovery;
 
-import org.chancery.engine.DaemonThreads;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerException;
 import org.slf4j.Logger;

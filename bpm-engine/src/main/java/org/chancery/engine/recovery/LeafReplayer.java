@@ -110,8 +110,9 @@ final class LeafReplayer {
                 continue; // its commit succeeded although it was reported as failed
             }
             String kind = LeafImageDecoder.readKind(leaf);
-            Optional<PrivatePart> decoded =
-                    leaf.privatePart().length > 0 ? Optional.of(LeafImageDecoder.decrypt(ledger, schema, leaf)) : Optional.empty();
+            Optional<PrivatePart> decoded = leaf.privatePart().length > 0
+                    ? Optional.of(LeafImageDecoder.decrypt(ledger, schema, leaf))
+                    : Optional.empty();
             // Marker first: a commit on a broken connection may still be in flight. The conflict then fails this
             // attempt here, instead of looking like a divergence, and the retry finds the marker.
             LeafMarkerRepository.insert(

@@ -1,6 +1,5 @@
 package org.chancery.engine.recovery;
 
-import org.chancery.engine.DaemonThreads;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
@@ -10,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.CommitGate;

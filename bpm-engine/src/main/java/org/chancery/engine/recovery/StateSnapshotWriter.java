@@ -1,6 +1,5 @@
 package org.chancery.engine.recovery;
 
-import org.chancery.engine.DaemonThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.IntegrityService.PeerComparison;
 import org.chancery.engine.StateHash;
 import org.chancery.ledger.DiskSpace;
@@ -55,9 +55,8 @@ final class StateSnapshotWriter implements AutoCloseable {
             state.close(); // skip this snapshot; another will follow
             return;
         }
-        writer = Optional.of(DaemonThreads.named("snapshot")
-                .priority(Thread.MIN_PRIORITY)
-                .start(() -> write(state)));
+        writer = Optional.of(
+                DaemonThreads.named("snapshot").priority(Thread.MIN_PRIORITY).start(() -> write(state)));
     }
 
     private void write(FrozenState state) {

@@ -1,6 +1,7 @@
 package org.chancery.engine.release;
 
 import static org.chancery.engine.draft.WorkbenchPermissions.APPROVAL;
+
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -162,8 +163,7 @@ record ReleasePreconditions(
     }
 
     private static ProcessMetadata structureOf(ModelFiles files, String service) {
-        return ProcessMetadata.of(files, service)
-                .orElseThrow(() -> new NotPermitted("enactment.no-process", Map.of()));
+        return ProcessMetadata.of(files, service).orElseThrow(() -> new NotPermitted("enactment.no-process", Map.of()));
     }
 
     private Map<String, Long> activeCasesByElement(Connection main, ModelRevisionRef.DeployedVersion version) {

@@ -64,27 +64,46 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
 
     /** Returns the ids of approved releases whose effective time has arrived. */
     static List<String> findDue(Connection connection, Instant now) {
-        return Jdbc.strings(connection, "select ID_ from CH_ENACTMENT where STATE_ = ? and DUE_AT_ <= ? order by PLACE_", State.APPROVED, now);
+        return Jdbc.strings(
+                connection,
+                "select ID_ from CH_ENACTMENT where STATE_ = ? and DUE_AT_ <= ? order by PLACE_",
+                State.APPROVED,
+                now);
     }
 
     /** Returns whether no release is due and the version is the latest. One query, since every submission runs it. */
     static boolean isCurrent(Connection connection, ModelRevisionRef.DeployedVersion version, Instant now) {
-        return !Jdbc.exists(connection, "select 1 from CH_ENACTMENT where STATE_ = ? and DUE_AT_ <= ?"
-                                + " union all select 1 from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ > ?", State.APPROVED, now, version.service(), version.version());
+        return !Jdbc.exists(
+                connection,
+                "select 1 from CH_ENACTMENT where STATE_ = ? and DUE_AT_ <= ?"
+                        + " union all select 1 from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ > ?",
+                State.APPROVED,
+                now,
+                version.service(),
+                version.version());
     }
 
     /** Returns the ids of releases whose migration time has arrived, including those already migrated. */
     static List<String> findDueMigrations(Connection connection, Instant now) {
-        return Jdbc.strings(connection, "select ID_ from CH_ENACTMENT where STATE_ = ? and MIGRATE_AT_ <= ? order by PLACE_", State.IN_FORCE, now);
+        return Jdbc.strings(
+                connection,
+                "select ID_ from CH_ENACTMENT where STATE_ = ? and MIGRATE_AT_ <= ? order by PLACE_",
+                State.IN_FORCE,
+                now);
     }
 
     /** Returns the approver, with only the attributes that a record needs. */
     Actor approver(String id) {
-        return Jdbc.first(connection, "select * from CH_ENACTMENT_STEP where ENACTMENT_ = ? and STATE_ = ?", row -> new Actor(
+        return Jdbc.first(
+                        connection,
+                        "select * from CH_ENACTMENT_STEP where ENACTMENT_ = ? and STATE_ = ?",
+                        row -> new Actor(
                                 row.getString("BY_"),
                                 row.getString("ORG_"),
                                 Set.of(Role.valueOf(row.getString("ROLE_"))),
-                                Set.of()), id, State.APPROVED)
+                                Set.of()),
+                        id,
+                        State.APPROVED)
                 .orElseThrow(() -> new EngineException.NotPermitted("enactment.not-in-ledger", Map.of()));
     }
 

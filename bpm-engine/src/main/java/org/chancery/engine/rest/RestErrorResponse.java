@@ -1,7 +1,5 @@
 package org.chancery.engine.rest;
 
-import org.chancery.engine.EngineModules;
-import java.util.ResourceBundle;
 import static org.chancery.engine.json.JsonCodec.JSON;
 
 import jakarta.servlet.http.HttpServletResponse;
@@ -13,7 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ResourceBundle;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineModules;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,11 +94,6 @@ record RestErrorResponse(int status, Optional<Integer> retryAfter, Map<String, O
         response.setCharacterEncoding("UTF-8");
         response.getOutputStream().write(JSON.writeValueAsString(body).getBytes(StandardCharsets.UTF_8));
     }
-
-
-
-
-    
 
     /** Resolves a message code to Chinese or English text. */
     private static String message(String code, Map<String, Object> details, Locale requested) {

@@ -1,6 +1,5 @@
 package org.chancery.engine.rest;
 
-import org.chancery.engine.TwinTopics;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.TwinTopics;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessMetadata;

@@ -1,6 +1,5 @@
 package org.chancery.engine.routing;
 
-import org.chancery.engine.DaemonThreads;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +17,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardRegistry;

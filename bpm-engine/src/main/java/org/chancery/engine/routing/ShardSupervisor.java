@@ -1,6 +1,5 @@
 package org.chancery.engine.routing;
 
-import org.chancery.engine.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardRegistry;
@@ -48,8 +48,7 @@ final class ShardSupervisor {
         this.ledgers = ledgers;
         this.engineFactory = engineFactory;
         this.status = new ShardRegistry.Shard(name, jurisdictions, Optional.empty(), Optional.empty());
-        this.stopped = CompletableFuture.runAsync(
-                this::run, DaemonThreads.named("shard-" + name)::start);
+        this.stopped = CompletableFuture.runAsync(this::run, DaemonThreads.named("shard-" + name)::start);
     }
 
     private void run() {

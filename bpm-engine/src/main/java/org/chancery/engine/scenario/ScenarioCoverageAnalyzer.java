@@ -60,9 +60,7 @@ final class ScenarioCoverageAnalyzer {
         return switch (element.getLocalName()) {
             case "rule" -> Optional.of(Part.Kind.RULE);
             case "sequenceFlow" -> Optional.of(Part.Kind.FLOW);
-            default ->
-                Optional.of(Part.Kind.ELEMENT)
-                        .filter(kind -> BpmnNode.isFlowNode(element));
+            default -> Optional.of(Part.Kind.ELEMENT).filter(kind -> BpmnNode.isFlowNode(element));
         };
     }
 
@@ -93,8 +91,7 @@ final class ScenarioCoverageAnalyzer {
         for (int i = 0; i < transitions.size(); i++) {
             ParsedTransition transition = transitions.get(i);
             if (REACHING.contains(transition.type())) {
-                String model =
-                        transition.inherited("model");
+                String model = transition.inherited("model");
                 keys.add(List.of(model, transition.text("element")));
                 transition.members().path("flows").forEach(flow -> keys.add(List.of(model, flow.asText())));
             }

@@ -15,7 +15,8 @@ public interface ScenarioExtension extends EngineModule {
      *
      * @param step executes a line; throws {@link ScenarioStepException} if it fails
      */
-    record Sentence(SentenceWording wording, boolean isAction, BiConsumer<ScenarioScript.Line, ScenarioInterpreter> step)
+    record Sentence(
+            SentenceWording wording, boolean isAction, BiConsumer<ScenarioScript.Line, ScenarioInterpreter> step)
             implements SentenceSyntax {
 
         @Override

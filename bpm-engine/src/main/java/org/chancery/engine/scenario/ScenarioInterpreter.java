@@ -47,11 +47,11 @@ public final class ScenarioInterpreter {
     }
 
     /** Returns the key of the service under test. */
-public String service() {
-return service;
-}
+    public String service() {
+        return service;
+    }
 
-public ScenarioDriver driver() {
+    public ScenarioDriver driver() {
         return driver;
     }
 

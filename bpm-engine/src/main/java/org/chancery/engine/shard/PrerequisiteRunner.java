@@ -1,9 +1,9 @@
 package org.chancery.engine.shard;
 
-import org.chancery.engine.DaemonThreads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
 
 /**
@@ -23,8 +23,7 @@ public final class PrerequisiteRunner {
 
     static <T> T call(Supplier<T> prerequisite) {
         try {
-            return CompletableFuture.supplyAsync(
-                            prerequisite, DaemonThreads.named("beforehand")::start)
+            return CompletableFuture.supplyAsync(prerequisite, DaemonThreads.named("beforehand")::start)
                     .join();
         } catch (CompletionException e) {
             throw switch (e.getCause()) {

@@ -37,15 +37,23 @@ record SlaClockRepository(Connection connection) {
 
     /** Returns the case's clock; empty if it has no deadline. */
     Optional<StoredClock> find(String number) {
-        return Jdbc.first(connection, "select c.PROMISED_AT_, c.STATUTORY_AT_, c.AT_RISK_AT_, c.PAUSED_AT_, c.ENDED_AT_,"
-                                + " c.CLOSED_LATE_AT_, k.* from CH_CASE c left join CH_CLOCK k on k.CASE_NUMBER_ = c.NUMBER_"
-                                + " where c.NUMBER_ = ? and c.PROMISED_AT_ is not null", SlaClockRepository::mapRow, number);
+        return Jdbc.first(
+                connection,
+                "select c.PROMISED_AT_, c.STATUTORY_AT_, c.AT_RISK_AT_, c.PAUSED_AT_, c.ENDED_AT_,"
+                        + " c.CLOSED_LATE_AT_, k.* from CH_CASE c left join CH_CLOCK k on k.CASE_NUMBER_ = c.NUMBER_"
+                        + " where c.NUMBER_ = ? and c.PROMISED_AT_ is not null",
+                SlaClockRepository::mapRow,
+                number);
     }
 
     /** Returns the cases with a clock event due, longest overdue first. */
     List<String> findDue(Instant now, int limit) {
-        return Jdbc.strings(connection, "select CASE_NUMBER_ from CH_CLOCK where NEXT_AT_ >= 0 and NEXT_AT_ < ? order by NEXT_AT_"
-                        + " fetch first ? rows only", now, limit);
+        return Jdbc.strings(
+                connection,
+                "select CASE_NUMBER_ from CH_CLOCK where NEXT_AT_ >= 0 and NEXT_AT_ < ? order by NEXT_AT_"
+                        + " fetch first ? rows only",
+                now,
+                limit);
     }
 
     /** @param insert whether the case had no clock before */

@@ -86,12 +86,16 @@ record WaitStateReader(
     }
 
     private Optional<OpenStep> findStep(String table, String element, Reason reason, CaseEntity caseEntity) {
-        return Jdbc.first(connection, "select e.PROC_DEF_ID_, t." + element + " from " + table + " t" + OF_CASE + " order by t.ID_", row -> new OpenStep(
-                                "",
-                                reason,
-                                row.getString(1),
-                                Objects.requireNonNullElse(row.getString(2), ""),
-                                "",
-                                Optional.empty()), caseEntity.rootId());
+        return Jdbc.first(
+                connection,
+                "select e.PROC_DEF_ID_, t." + element + " from " + table + " t" + OF_CASE + " order by t.ID_",
+                row -> new OpenStep(
+                        "",
+                        reason,
+                        row.getString(1),
+                        Objects.requireNonNullElse(row.getString(2), ""),
+                        "",
+                        Optional.empty()),
+                caseEntity.rootId());
     }
 }

@@ -21,8 +21,7 @@ final class SeparatedSteps {
         add(TaskConstraints.of(execution));
         if (spansProcesses(execution)) {
             CaseHistoryService.findDefinitions(
-                            TaskAuthorizationSession.connection(),
-                            execution.getRootProcessInstanceId())
+                            TaskAuthorizationSession.connection(), execution.getRootProcessInstanceId())
                     .forEach(id -> add(TaskConstraints.of(models().findDeployedProcessDefinitionById(id))));
         }
     }

@@ -1,11 +1,11 @@
 package org.chancery.engine.admin;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
@@ -47,7 +47,6 @@ class ModificationRulesTest {
         return new ModelStep(id, "", "", kind, "p", "", false, Optional.empty(), Optional.empty());
     }
 
-
     /** Every step is marked as visited, to show that this alone permits no move. */
     @ParameterizedTest(name = "at {0}: cancel {1}, begin {2}: {3}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -80,7 +79,8 @@ class ModificationRulesTest {
             """)
     void validatesModification(String tokens, String cancel, String begin, String expected) {
         StepGraph graph = stepGraph();
-        Set<String> everywhere = Set.copyOf(graph.steps().stream().map(ModelStep::id).toList());
+        Set<String> everywhere =
+                Set.copyOf(graph.steps().stream().map(ModelStep::id).toList());
         String answer = "allowed";
         try {
             new ModificationRules(graph, words(tokens), everywhere, Set.of()).check(words(cancel), words(begin));

@@ -29,7 +29,8 @@ class CheckerFindingFormatterTest {
     private static Properties bundle(String language) throws IOException {
         Properties bundle = new Properties();
         try (Reader reader = new InputStreamReader(
-                org.chancery.audit.FindingMessages.class.getResourceAsStream("/org/chancery/ledger/findings_" + language + ".properties"),
+                org.chancery.audit.FindingMessages.class.getResourceAsStream(
+                        "/org/chancery/ledger/findings_" + language + ".properties"),
                 StandardCharsets.UTF_8)) {
             bundle.load(reader);
         }
@@ -154,8 +155,7 @@ class CheckerFindingFormatterTest {
                         new Term(Kind.FINDING, "skipped", ""),
                         new Term(Kind.OFFICER, "audit AUDITOR", ""),
                         new Term(Kind.OFFICER, "amr ADMINISTRATOR", ""));
-        org.chancery.audit.FindingMessages chinese =
-                new org.chancery.audit.FindingMessages(Locale.SIMPLIFIED_CHINESE);
+        org.chancery.audit.FindingMessages chinese = new org.chancery.audit.FindingMessages(Locale.SIMPLIFIED_CHINESE);
         assertThat(chinese.title("skipped")).contains("跳过步骤");
         assertThat(chinese.title("no-such-code")).isEmpty();
         assertThat(chinese.of("what.skipped", "", Map.of())).as("no finding").isEmpty();

@@ -63,8 +63,7 @@ class OpenApiConfigurationTest {
 
     @Test
     void everyOperationSaysWhatItDoes() {
-        assertThat(document.path("paths").propertyNames())
-                .contains("/api/cases/{number}", "/api/nodes/orders");
+        assertThat(document.path("paths").propertyNames()).contains("/api/cases/{number}", "/api/nodes/orders");
         document.path("paths")
                 .forEachEntry((path, item) -> item.forEachEntry((method, operation) -> {
                     if (!method.equals("parameters")) {

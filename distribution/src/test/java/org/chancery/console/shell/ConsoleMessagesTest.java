@@ -1,20 +1,20 @@
 package org.chancery.console.shell;
 
-import org.chancery.docs.MainSources;
-import java.util.Locale;
-import java.io.StringReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.chancery.docs.MainSources;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.ClusterNodeService;
@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 /** Covers the console and the installed features. */
 class ConsoleMessagesTest {
 
-private static final Pattern ERROR = Pattern.compile("(?:NotPermitted|AlreadyDone|InvalidInput|Problem)(?:\\.\\w+)?\\(\\s*(?:\"\\w*\",\\s*)?\"([a-z]+\\.[a-z-]+[a-z])\"");
+    private static final Pattern ERROR = Pattern.compile(
+            "(?:NotPermitted|AlreadyDone|InvalidInput|Problem)(?:\\.\\w+)?\\(\\s*(?:\"\\w*\",\\s*)?\"([a-z]+\\.[a-z-]+[a-z])\"");
 
     private static final Pattern KEY = Pattern.compile(
             "(?:\\bt|getTranslation|\\bitem|NavigationItem|PublicLink|link|button|muted)\\(\\s*(?:nav, )?\"([a-z][A-Za-z.-]+[a-z])\"");
@@ -43,20 +44,24 @@ private static final Pattern ERROR = Pattern.compile("(?:NotPermitted|AlreadyDon
         }
     }
 
-@Test
-void everyKeyThatTheCodeNamesExists() throws IOException {
-MessageBundles texts = new MessageBundles(MessageBundles.installed());
-Set<String> keys = new TreeSet<>();
-for (Path file : MainSources.files("java", ".java")) {
-if (MainSources.relativePath(file).matches("(twin-console|features)/.*")) {
-String source = expandTableKeys(Files.readString(file));
-Stream.of(KEY, ERROR).flatMap(pattern -> pattern.matcher(source).results()).forEach(key -> keys.add(key.group(1)));
-}
-}
+    @Test
+    void everyKeyThatTheCodeNamesExists() throws IOException {
+        MessageBundles texts = new MessageBundles(MessageBundles.installed());
+        Set<String> keys = new TreeSet<>();
+        for (Path file : MainSources.files("java", ".java")) {
+            if (MainSources.relativePath(file).matches("(twin-console|features)/.*")) {
+                String source = expandTableKeys(Files.readString(file));
+                Stream.of(KEY, ERROR)
+                        .flatMap(pattern -> pattern.matcher(source).results())
+                        .forEach(key -> keys.add(key.group(1)));
+            }
+        }
 
-assertThat(keys).isNotEmpty().filteredOn(key -> texts.find(key, Locale.ENGLISH).isEmpty()).isEmpty();
-}
-
+        assertThat(keys)
+                .isNotEmpty()
+                .filteredOn(key -> texts.find(key, Locale.ENGLISH).isEmpty())
+                .isEmpty();
+    }
 
     @Test
     void everyApiEnumValueHasAText() throws IOException {
@@ -98,7 +103,6 @@ assertThat(keys).isNotEmpty().filteredOn(key -> texts.find(key, Locale.ENGLISH).
                 .replaceAll(call -> call.group(1).replaceAll("\"[^\"]*\"", " t($0)"));
     }
 
-
     private static Set<String> parameters(String text) {
         Set<String> found = new TreeSet<>();
         Matcher parameters = PARAMETER.matcher(text);
@@ -108,14 +112,13 @@ assertThat(keys).isNotEmpty().filteredOn(key -> texts.find(key, Locale.ENGLISH).
         return found;
     }
 
-
-private static Properties bundle(String language) throws IOException {
-Properties texts = new Properties();
-for (Path file : MainSources.files("resources", "messages_" + language + ".properties")) {
-if (MainSources.relativePath(file).matches("features/.*|.*/console/.*")) {
-texts.load(new StringReader(Files.readString(file)));
-}
-}
-return texts;
-}
+    private static Properties bundle(String language) throws IOException {
+        Properties texts = new Properties();
+        for (Path file : MainSources.files("resources", "messages_" + language + ".properties")) {
+            if (MainSources.relativePath(file).matches("features/.*|.*/console/.*")) {
+                texts.load(new StringReader(Files.readString(file)));
+            }
+        }
+        return texts;
+    }
 }

@@ -1,11 +1,9 @@
 package org.chancery.console.shell;
 
-import java.util.stream.Stream;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import org.springframework.beans.BeanUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.vaadin.flow.router.Route;
@@ -17,29 +15,39 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.chancery.engine.Actor.Role;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.BeanUtils;
 
 /** Covers the console and the installed features. */
 class NavigationMenuTest {
 
-private static final JavaClasses CLASSES = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("org.chancery.console", "org.chancery.features");
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("org.chancery.console", "org.chancery.features");
 
-/** Created without their dependencies, which the menu does not need. */
-private static final List<ConsoleModule> MODULES = CLASSES.stream().filter(type -> type.isAssignableTo(ConsoleModule.class) && !type.isInterface())
-.map(type -> BeanUtils.getResolvableConstructor(type.reflect()))
-.map(constructor -> (ConsoleModule) BeanUtils.instantiateClass(constructor, new Object[constructor.getParameterCount()])).toList();
+    /** Created without their dependencies, which the menu does not need. */
+    private static final List<ConsoleModule> MODULES = CLASSES.stream()
+            .filter(type -> type.isAssignableTo(ConsoleModule.class) && !type.isInterface())
+            .map(type -> BeanUtils.getResolvableConstructor(type.reflect()))
+            .map(constructor -> (ConsoleModule)
+                    BeanUtils.instantiateClass(constructor, new Object[constructor.getParameterCount()]))
+            .toList();
 
-private static final List<NavigationItem> ITEMS = Stream.concat(NavigationMenu.ITEMS.stream(), MODULES.stream().flatMap(module -> module.navigationItems().stream())).toList();
+    private static final List<NavigationItem> ITEMS = Stream.concat(
+                    NavigationMenu.ITEMS.stream(),
+                    MODULES.stream().flatMap(module -> module.navigationItems().stream()))
+            .toList();
 
     @Test
     void everyItemLeadsToAViewThatAdmitsItsRoles() {
         Map<String, Class<?>> views = new HashMap<>();
         CLASSES.stream()
-                        .filter(type -> type.isAnnotatedWith(Route.class))
-                        .map(JavaClass::reflect)
-                        .forEach(view -> views.put(
-                                view.getAnnotation(Route.class).value().replaceAll("/:\\w+\\?.*", ""), view));
+                .filter(type -> type.isAnnotatedWith(Route.class))
+                .map(JavaClass::reflect)
+                .forEach(view ->
+                        views.put(view.getAnnotation(Route.class).value().replaceAll("/:\\w+\\?.*", ""), view));
         for (NavigationItem item : ITEMS) {
             assertThat(views).containsKey(item.path());
             RolesAllowed admitted = views.get(item.path()).getAnnotation(RolesAllowed.class);
@@ -53,7 +61,8 @@ private static final List<NavigationItem> ITEMS = Stream.concat(NavigationMenu.I
 
     @Test
     void everyItemHasAnIconThatIsDrawn() throws IOException {
-        String icons = Files.readString(Path.of("../twin-console/src/main/resources/META-INF/resources/console/icons.css"));
+        String icons =
+                Files.readString(Path.of("../twin-console/src/main/resources/META-INF/resources/console/icons.css"));
         assertThat(ITEMS)
                 .filteredOn(item -> !icons.contains("[data-icon='" + item.icon() + "']"))
                 .isEmpty();
@@ -63,7 +72,10 @@ private static final List<NavigationItem> ITEMS = Stream.concat(NavigationMenu.I
     void everyRoleBeginsOnAPageOfItsOwnNavigation() {
         for (Role role : Role.values()) {
             assertThat(paths(Set.of(role))).as(role.name()).contains(NavigationMenu.homePath(Set.of(role), MODULES));
-assertThat(NavigationMenu.itemsFor(Set.of(role), List.of())).as(role + " without features").extracting(NavigationItem::path).contains(NavigationMenu.homePath(Set.of(role), List.of()));
+            assertThat(NavigationMenu.itemsFor(Set.of(role), List.of()))
+                    .as(role + " without features")
+                    .extracting(NavigationItem::path)
+                    .contains(NavigationMenu.homePath(Set.of(role), List.of()));
         }
     }
 

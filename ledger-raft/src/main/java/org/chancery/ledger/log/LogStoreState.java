@@ -362,8 +362,7 @@ final class LogStoreState implements AutoCloseable {
         JournalFrame frame;
         try {
             frame = journal.read(position)
-                    .orElseThrow(() -> StoreErrors.damagedJournal(
-                            directory, position, "a frame is corrupt"));
+                    .orElseThrow(() -> StoreErrors.damagedJournal(directory, position, "a frame is corrupt"));
         } catch (IOException e) {
             throw StoreErrors.damagedJournal(directory, position, "it cannot be read: " + e);
         }

@@ -136,8 +136,7 @@ final class TileFileWriter {
         if (frame.isPresent() && frame.get() instanceof JournalFrame.LeafAdded leaf && leaf.index() == index) {
             return new Leaf(index, leaf.term(), leaf.id(), leaf.publicPart(), leaf.privatePart());
         }
-        throw StoreErrors.damagedJournal(
-                directory, position, "leaf " + index + " does not match its checksum");
+        throw StoreErrors.damagedJournal(directory, position, "leaf " + index + " does not match its checksum");
     }
 
     /** Reads only the public part and verifies it against the leaf hash. */

@@ -71,7 +71,8 @@ final class CaseCertificateIssuer {
         }
         String text = CaseCertificateNote.text(clock.instant().truncatedTo(ChronoUnit.MILLIS), statement.json());
         // parse it first, so that an unreadable certificate is never stored
-        CaseCertificateNote certificate = CaseCertificateNote.parse(key.signNote(text).render());
+        CaseCertificateNote certificate =
+                CaseCertificateNote.parse(key.signNote(text).render());
         store.save(certificate);
         return certificate;
     }

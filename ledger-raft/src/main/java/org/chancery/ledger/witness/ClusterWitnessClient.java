@@ -55,8 +55,7 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
             case "200" -> new AddCheckpointResponse.Cosigned(HttpWitnessClient.extractSignature(request, key, body));
             case "409" ->
                 new AddCheckpointResponse.Conflict(CanonicalParser.number(body)
-                        .orElseThrow(
-                                () -> new LedgerException.Unavailable(member + " returned 409 without a size")));
+                        .orElseThrow(() -> new LedgerException.Unavailable(member + " returned 409 without a size")));
             default ->
                 throw new LedgerException.Unavailable(
                         "The witness of " + member + " did not cosign: " + status + " " + body);

@@ -36,8 +36,7 @@ final class FileCheckerStateStore implements CheckerStateStore, Closeable {
 
     @Override
     public byte[] entry(long leaf) {
-        LogView view =
-                log.orElseThrow(() -> new LedgerException.Unavailable("The log was not read yet in this run"));
+        LogView view = log.orElseThrow(() -> new LedgerException.Unavailable("The log was not read yet in this run"));
         try {
             return view.entries(leaf, leaf + 1).getFirst();
         } catch (UncheckedIOException e) {

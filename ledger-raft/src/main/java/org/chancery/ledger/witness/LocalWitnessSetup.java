@@ -119,8 +119,7 @@ public final class LocalWitnessSetup {
     }
 
     private static WitnessStatus unavailable(String name, String failure) {
-        return new WitnessStatus(
-                name, "", TreeHead.EMPTY, Optional.empty(), 0, Optional.of(failure), Optional.empty());
+        return new WitnessStatus(name, "", TreeHead.EMPTY, Optional.empty(), 0, Optional.of(failure), Optional.empty());
     }
 
     /** Writes a policy that requires all witnesses, unless the operator already has one. */

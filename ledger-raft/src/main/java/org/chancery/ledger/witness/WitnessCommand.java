@@ -220,7 +220,7 @@ public final class WitnessCommand implements Callable<Integer> {
 
     private VerifierKey parseKey(String text) throws StartupException {
         return VerifierKey.tryParse(text).orElseThrow(() -> new StartupException("error.key", text));
-        }
+    }
 
     private String read(Path file) throws StartupException {
         try {

@@ -139,7 +139,7 @@ final class WitnessServer implements AutoCloseable {
             String origin = log.origin() + " ";
             log.inconsistencies().forEach(pair -> text.append("inconsistent " + origin + pair.getFileName() + "\n"));
             log.splitViews().forEach(pair -> text.append("split-view " + origin + pair.getFileName() + "\n"));
-            }
+        }
         witness.comparisons()
                 .all()
                 .forEach(peer -> text.append(comparison(peer)).append('\n'));

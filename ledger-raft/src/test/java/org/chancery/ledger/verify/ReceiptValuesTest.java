@@ -254,8 +254,8 @@ class ReceiptValuesTest {
         ReceiptVerdict.Valid second = (ReceiptVerdict.Valid) verify(later.text());
         byte[] bytes = receipt.text().getBytes(StandardCharsets.UTF_8);
         assertThat(log.caseVerifier().verify(bytes, List.of(second)))
-                .isEqualTo(new CaseVerdict.Revoked(
-                        first, "GRANTED", java.time.Instant.parse("2026-11-24T01:00:00Z"), 6));
+                .isEqualTo(
+                        new CaseVerdict.Revoked(first, "GRANTED", java.time.Instant.parse("2026-11-24T01:00:00Z"), 6));
         assertThat(log.caseVerifier().verify(later.text().getBytes(StandardCharsets.UTF_8), List.of(first)))
                 .isEqualTo(second);
         Receipt same = append(record("OPEN", ""), List.of());
@@ -274,8 +274,8 @@ class ReceiptValuesTest {
         Receipt both = append(twoCaseRecord("c1", "REFUSED", "c2", "GRANTED"), List.of());
         assertThat(log.caseVerifier().verify(bytes, List.of((ReceiptVerdict.Valid) verify(both.text()))))
                 .as("the case's own transition counts, not the last of the record")
-                .isEqualTo(new CaseVerdict.Revoked(
-                        first, "REFUSED", java.time.Instant.parse("2026-11-24T01:00:00Z"), 6));
+                .isEqualTo(
+                        new CaseVerdict.Revoked(first, "REFUSED", java.time.Instant.parse("2026-11-24T01:00:00Z"), 6));
         Receipt others = append(twoCaseRecord("c3", "REFUSED", "c2", "REFUSED"), List.of());
         ReceiptVerdict.Valid foreign = (ReceiptVerdict.Valid) verify(others.text());
         assertThat(log.caseVerifier().verify(bytes, List.of(foreign))).isEqualTo(first);

@@ -1,7 +1,5 @@
 package org.chancery.perf.alerts;
 
-import org.chancery.engine.DecisionResult;
-import org.chancery.ledger.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,12 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.chancery.features.city.api.CityCaseService;
+import org.chancery.engine.DecisionResult;
 import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
 import org.chancery.engine.conformance.DmnDecision;
+import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.alerting.AlertDryRun;
 import org.chancery.features.city.twin.simulation.SyntheticCity;
+import org.chancery.ledger.Sha256;
 
 /**
  * {@code ./chancery bench alerts [DAYS [SEED [DEVICES]]]}: runs labelled days of the synthetic city through the twin's
@@ -32,9 +32,7 @@ public final class AlertsBench {
 
     public static void report(int days, int seed, int devices) {
         Result result = run(days, seed, devices);
-        System.out.printf(
-                "%d days, seed %d, %d devices, %,d readings%n",
-                days, seed, devices, result.readings());
+        System.out.printf("%d days, seed %d, %d devices, %,d readings%n", days, seed, devices, result.readings());
         result.score().print(System.out);
         System.out.printf(
                 "Quality checks and rules took %.2f µs of CPU time per reading: %.1f %% of a core at 10,000 a second%n",

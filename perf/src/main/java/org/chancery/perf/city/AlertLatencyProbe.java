@@ -15,14 +15,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 import org.chancery.engine.Actor;
-import org.chancery.features.city.api.AlertService;
 import org.chancery.engine.Engine;
-import org.chancery.perf.LatencyHistogram;
+import org.chancery.features.city.api.AlertService;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.node.TwinNode;
+import org.chancery.perf.LatencyHistogram;
 
 /**
  * Jams corridors one after another and measures alert latency. Each corridor's detector reports congestion twice. The

@@ -13,13 +13,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.features.city.api.AlertService.Alert;
 import org.chancery.engine.CaseService;
+import org.chancery.features.city.api.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.Effect;
-import org.chancery.ledger.ConformanceFinding;
-import org.chancery.ledger.raft.storage.DataFiles;
-import org.chancery.perf.MachineInfo;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceCommand;
@@ -30,6 +27,9 @@ import org.chancery.features.city.twin.simulation.SimulatedCity;
 import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
 import org.chancery.features.city.twin.simulation.SimulatedCity.TripType;
 import org.chancery.features.city.twin.simulation.SyntheticCity;
+import org.chancery.ledger.ConformanceFinding;
+import org.chancery.ledger.raft.storage.DataFiles;
+import org.chancery.perf.MachineInfo;
 
 /**
  * {@code bench city [SEEDS [FIRST]]}: measures the closed control loop on SUMO. Each seed runs three times: congested

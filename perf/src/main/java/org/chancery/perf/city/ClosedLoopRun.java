@@ -14,24 +14,24 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.features.city.api.AlertService;
 import org.chancery.features.city.api.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.node.EngineNode;
-import org.chancery.ledger.ConformanceChecker;
-import org.chancery.ledger.ConformanceFinding;
-import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.node.LedgerNode;
 import org.chancery.features.city.models.CityServiceBundles;
-import org.chancery.rules.LegalClock;
 import org.chancery.features.city.twin.SimulationSetup;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinReadModel;
 import org.chancery.features.city.twin.node.TwinNode;
 import org.chancery.features.city.twin.simulation.SimulatedCity;
+import org.chancery.ledger.ConformanceChecker;
+import org.chancery.ledger.ConformanceFinding;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.node.LedgerNode;
+import org.chancery.rules.LegalClock;
 
 /**
  * A simulated city controlled only by the rules and cases of a full node: three voters, engine, twin, and MQTT over
@@ -69,7 +69,8 @@ final class ClosedLoopRun implements AutoCloseable {
                 true);
         engine = EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys());
         engine.onChange(() -> changed.set(true));
-        twin = TwinNode.start(new TwinConfig(directory.resolve("twin"), clock.inOfficeZone()).withSimulation(setup), engine);
+        twin = TwinNode.start(
+                new TwinConfig(directory.resolve("twin"), clock.inOfficeZone()).withSimulation(setup), engine);
         while (!twin.ingest().status().accepting()) {
             Thread.sleep(50);
         }

@@ -13,16 +13,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
-import org.chancery.ledger.raft.storage.DataFiles;
-import org.chancery.perf.EmbeddedApplication;
-import org.chancery.perf.LatencyHistogram;
-import org.chancery.perf.MachineInfo;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.IngestService;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.node.TwinNode;
 import org.chancery.features.city.twin.simulation.SyntheticCity;
+import org.chancery.ledger.raft.storage.DataFiles;
+import org.chancery.perf.EmbeddedApplication;
+import org.chancery.perf.LatencyHistogram;
+import org.chancery.perf.MachineInfo;
 
 /**
  * {@code bench ingest [RATE [SECONDS]]}: the whole application, with three voters, ingests readings from 10,000 devices

@@ -12,12 +12,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.perf.LatencyHistogram;
-import org.chancery.perf.ParallelTasks;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink;
 import org.chancery.features.city.twin.IngestService;
+import org.chancery.perf.LatencyHistogram;
+import org.chancery.perf.ParallelTasks;
 
 /**
  * Sends lamp and meter readings through four gateways, each publishing ten times a second, with one value per

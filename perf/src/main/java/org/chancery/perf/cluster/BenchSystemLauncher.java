@@ -75,7 +75,7 @@ final class BenchSystemLauncher {
     private static boolean isResponding(Path socket) {
         try {
             return NodeResponse.parse(UnixSocketRpc.call(socket, "lag", BenchTarget.TIMEOUT))
-                            .isSuccess();
+                    .isSuccess();
         } catch (IOException notYet) {
             return false;
         }

@@ -43,8 +43,8 @@ public final class ClusterBench {
     }
 
     public static void run(int clients, int seconds, int rounds) throws Exception {
-        ClusterBench bench = new ClusterBench(
-                clients, seconds, rounds, JitWarmUp.DEFAULT_MAX_DURATION, List.of(), System.out);
+        ClusterBench bench =
+                new ClusterBench(clients, seconds, rounds, JitWarmUp.DEFAULT_MAX_DURATION, List.of(), System.out);
         BenchResources.runWith(resources -> bench.compare(resources).print(System.out));
     }
 
@@ -75,10 +75,7 @@ public final class ClusterBench {
                 executed += index == 0 ? block.total() : 0;
                 out.printf(
                         "  round %d %-44s %7.1f transitions/s, %5.1f ms of CPU time each%n",
-                        round,
-                        systems.get(index).name(),
-                        block.perSecond(),
-                        block.cpuMillis());
+                        round, systems.get(index).name(), block.perSecond(), block.cpuMillis());
             }
         }
         return new ClusterBenchResult(systems, stats, measureReplay(systems.getFirst(), executed));

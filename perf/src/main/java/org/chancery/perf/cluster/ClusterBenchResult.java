@@ -62,11 +62,8 @@ record ClusterBenchResult(List<BenchTarget> systems, List<ThroughputStats> stats
         out.printf(
                 "a node without a database replays %s transitions/s, %.1f times as fast as the cluster executed them; the"
                         + " target is %.0f%n",
-                replayRate,
-                replayToExecutionRatio(),
-                REPLAY_TARGET);
-        out.printf(
-                "replay ÷ execution by %s: %.1f%n", systems.get(1).name(), replayToOperatonRatio());
+                replayRate, replayToExecutionRatio(), REPLAY_TARGET);
+        out.printf("replay ÷ execution by %s: %.1f%n", systems.get(1).name(), replayToOperatonRatio());
     }
 
     static String formatPercentiles(LatencyHistogram latencies) {

@@ -35,10 +35,7 @@ record JitWarmUp(int seconds, Duration maxDuration, PrintStream out) {
         } while (compiling > MAX_COMPILING_SHARE && System.nanoTime() - start < maxDuration.toNanos());
         out.printf(
                 "  %s was warmed up for %.0f s; last block %.1f transitions/s, JIT compiling %.0f %% of the time%n",
-                system.name(),
-                Timing.secondsSince(start),
-                block.perSecond(),
-                100 * compiling);
+                system.name(), Timing.secondsSince(start), block.perSecond(), 100 * compiling);
         return transitions;
     }
 

@@ -32,7 +32,7 @@ import org.chancery.perf.gate.EngineVariant;
  * stopped and killed in the same way. Submitting cases takes longest, so a run reuses those already in its directory.
  */
 public final class RestartBench {
-    
+
     /** The model of the open cases. */
     public enum Model {
         REGISTRATION,
@@ -57,7 +57,8 @@ public final class RestartBench {
 
     public static void run(Model model, int cases, int rounds, Path root, boolean postgres) throws Exception {
         Class<?> main = model == Model.SMALL ? FaultTestNode.class : LoadTestNode.class;
-        Path directory = Files.createDirectories(root.toAbsolutePath().resolve(model.name().toLowerCase(Locale.ROOT)));
+        Path directory = Files.createDirectories(
+                root.toAbsolutePath().resolve(model.name().toLowerCase(Locale.ROOT)));
         System.out.println(MachineInfo.describe(directory));
         List<String> jvmOptions = new ArrayList<>(ChildJvms.classArchiveOptions(directory.resolve("nodes.jsa")));
         jvmOptions.addAll(List.of(
@@ -134,10 +135,7 @@ public final class RestartBench {
             killed[round] = timeStart(leader);
             System.out.printf(
                     "round %d: start after a stop %.1f s, promotion %.1f s, start after a kill %.1f s%n",
-                    round + 1,
-                    stopped[round],
-                    promoted[round],
-                    killed[round]);
+                    round + 1, stopped[round], promoted[round], killed[round]);
         }
         awaitAgreement();
         System.out.printf(
@@ -156,7 +154,8 @@ public final class RestartBench {
             detected[round] = timeUntilDetected(node, 1, "1");
             timeUntilDetected(node, -1, "0");
         }
-        System.out.printf("from editing a row directly to its detection: %s; the target is 60%n", SampleSummary.of(detected));
+        System.out.printf(
+                "from editing a row directly to its detection: %s; the target is 60%n", SampleSummary.of(detected));
     }
 
     private double timeUntilDetected(int node, int change, String rows) throws IOException, InterruptedException {
@@ -173,9 +172,7 @@ public final class RestartBench {
         double[] stopped = new double[rounds];
         double[] killed = new double[rounds];
         cluster.stop(node);
-        System.out.printf(
-                "the whole application, without a class data archive: %.1f s%n",
-                application.coldStart(node));
+        System.out.printf("the whole application, without a class data archive: %.1f s%n", application.coldStart(node));
         for (int round = 0; round < rounds; round++) {
             cluster.stop(node);
             stopped[round] = application.start(node);

@@ -21,10 +21,7 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
     /** @param counts the shard counts, ascending from 1 */
     void run(List<Integer> counts) throws Exception {
         Memory first = measureMemory();
-        out.printf(
-                "1 shard: a node has %.0f MB of heap in use, %.0f MB resident%n",
-                first.heap(),
-                first.resident());
+        out.printf("1 shard: a node has %.0f MB of heap in use, %.0f MB resident%n", first.heap(), first.resident());
         for (int count : counts.subList(1, counts.size())) {
             grow(count);
             Memory now = measureMemory();
@@ -46,11 +43,7 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
         do {
             done += new ClientWorkload(CLIENTS).run(system, 2, stats).total();
         } while (!adding.isDone());
-        out.printf(
-                "grown to %d shards in %.1f s, while clients made %d transitions%n",
-                count,
-                adding.get(),
-                done);
+        out.printf("grown to %d shards in %.1f s, while clients made %d transitions%n", count, adding.get(), done);
         List<ClientWorkload.Assignment> assignments = IntStream.range(0, count)
                 .mapToObj(shard -> new ClientWorkload.Assignment(shard, SyntheticDivisions.forShard(shard)))
                 .toList();
@@ -62,8 +55,8 @@ record ShardGrowthProbe(MultiProcessCluster cluster, BenchTarget system, PrintSt
         long start = System.nanoTime();
         for (int shard = cluster.shards().size(); shard < count; shard++) {
             cluster.addShard("s" + shard, SyntheticDivisions.forShard(shard));
-            String number =
-                    system.send(0, "submit 0 " + ClientWorkload.nextSerial() + " " + SyntheticDivisions.forShard(shard));
+            String number = system.send(
+                    0, "submit 0 " + ClientWorkload.nextSerial() + " " + SyntheticDivisions.forShard(shard));
             if (!number.endsWith("-S" + shard)) {
                 throw new IOException(number + " was not started in shard s" + shard + "; nothing would be measured");
             }

@@ -23,10 +23,9 @@ public final class ShardsBench {
     private ShardsBench() {}
 
     public static void run(int shards, int seconds, int rounds, int delay, int clients) throws Exception {
-        List<Integer> counts = Stream.iterate(1, count -> count <= shards, count -> 2 * count)
-                .toList();
-        BenchResources.runWith(
-                resources -> measure(resources, counts, seconds, rounds, delay, clients));
+        List<Integer> counts =
+                Stream.iterate(1, count -> count <= shards, count -> 2 * count).toList();
+        BenchResources.runWith(resources -> measure(resources, counts, seconds, rounds, delay, clients));
     }
 
     private static void measure(
@@ -54,7 +53,8 @@ public final class ShardsBench {
         }
         out.printf("%n%d ms from node to node each way, clients for each shard: %d%n", delay, clients);
         runner.compare(counts, count -> count * clients);
-        out.println("medians and ranges over the rounds. Targets with delay: 4 shards have 3 times the throughput of one"
-                + " while CPUs are free, at no more than 1.1 times its CPU time per transition");
+        out.println(
+                "medians and ranges over the rounds. Targets with delay: 4 shards have 3 times the throughput of one"
+                        + " while CPUs are free, at no more than 1.1 times its CPU time per transition");
     }
 }

@@ -144,9 +144,7 @@ public final class ClusterFaultRunner {
         long stopped = System.nanoTime();
         cluster.start(node);
         cluster.awaitReady(node);
-        log(
-                "%s stopped in %.1f s, back after %.1f s",
-                message, (stopped - start) / 1e9, Timing.secondsSince(stopped));
+        log("%s stopped in %.1f s, back after %.1f s", message, (stopped - start) / 1e9, Timing.secondsSince(stopped));
         awaitProgressInEachShard(cluster, clients, clients.completionsByShard(), "after " + message + " was restarted");
     }
 
@@ -207,10 +205,7 @@ public final class ClusterFaultRunner {
         cluster.awaitReady(node);
         log(
                 "%s for %.1f s, back after %.1f s, %d completions",
-                message,
-                (healedAt - injectedAt) / 1e9,
-                Timing.secondsSince(healedAt),
-                clients.completions() - before);
+                message, (healedAt - injectedAt) / 1e9, Timing.secondsSince(healedAt), clients.completions() - before);
     }
 
     /** Waits for a completion in every shard, which must happen however long one of the three nodes is down. */
@@ -225,7 +220,8 @@ public final class ClusterFaultRunner {
         }
     }
 
-    private void await(FaultTestWorkload clients, BooleanSupplier done, String meanwhile) throws IOException, InterruptedException {
+    private void await(FaultTestWorkload clients, BooleanSupplier done, String meanwhile)
+            throws IOException, InterruptedException {
         Timing.Condition over = () -> done.getAsBoolean() || !clients.failure().isEmpty();
         if (!Timing.poll(STALL_TIMEOUT, 10, over)) {
             violations.add("no task was completed for " + STALL_TIMEOUT.toSeconds() + " s, " + meanwhile);

@@ -24,6 +24,7 @@ final class ConsistencyChecker {
 
     /** The division of every second case, and the name of its shard if there is one. */
     static final String EAST = "east";
+
     private static final int PAGE_SIZE = 500;
     private static final long SETTLE_TIMEOUT_SECONDS = 60;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);

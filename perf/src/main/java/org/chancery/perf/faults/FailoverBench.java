@@ -36,9 +36,7 @@ public final class FailoverBench {
         SampleSummary summary = SampleSummary.of(seconds);
         System.out.printf(
                 "from a leader's kill to the next acknowledged completion: median %.1f s, worst %.1f s of %d%n",
-                summary.median(),
-                summary.max(),
-                seconds.size());
+                summary.median(), summary.max(), seconds.size());
         System.out.println(violations.size() + " violations");
         violations.forEach(System.out::println);
         return violations;

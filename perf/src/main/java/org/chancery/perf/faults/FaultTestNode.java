@@ -43,8 +43,7 @@ public final class FaultTestNode {
     public static void main(String[] args) throws Exception {
         Path directory = Path.of(args[0]);
         BenchNodeServer node = new BenchNodeServer(
-                BenchNodeServer.ledgerConfig(directory)
-                        .withDiskSpace(DiskSpace.of(directory, MIN_FREE_BYTES)),
+                BenchNodeServer.ledgerConfig(directory).withDiskSpace(DiskSpace.of(directory, MIN_FREE_BYTES)),
                 CrashTestNode.config(directory, MODEL, true).withDataDirectory(directory.resolve("engine")));
         node.serve(Path.of(args[1]), new FaultTestNode(node)::handle);
     }
@@ -56,7 +55,7 @@ public final class FaultTestNode {
             return new NodeResponse(NodeResponse.Kind.UNKNOWN, e.toString());
         } catch (EngineException.AlreadyDone e) {
             return NodeResponse.success((e.code().equals("task.done") ? "done " : "held ")
-                            + e.details().get("by"));
+                    + e.details().get("by"));
         } catch (EngineException.NotCurrent
                 | EngineException.NoQuorum
                 | EngineException.DiskFull

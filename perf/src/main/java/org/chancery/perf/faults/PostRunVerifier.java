@@ -51,7 +51,8 @@ final class PostRunVerifier {
 
     /** Checks a node's databases against its ledgers, and both against the responses that clients received. */
     private void checkConsistency(int node) throws IOException {
-        NodeResponse response = cluster.send(node, (node == 0 ? "verify " : "verify-without-retries ") + callLog, CHECK_TIMEOUT);
+        NodeResponse response =
+                cluster.send(node, (node == 0 ? "verify " : "verify-without-retries ") + callLog, CHECK_TIMEOUT);
         if (!response.isSuccess() || !response.text().isBlank()) {
             violations.add(MultiProcessCluster.name(node) + ": " + response.text());
         }

@@ -24,9 +24,7 @@ final class RequestTracker {
         int attemptCount = 0;
         Optional<String> result;
         do {
-            result = Optional.of(attempt.get())
-                    .filter(NodeResponse::isSuccess)
-                    .map(NodeResponse::text);
+            result = Optional.of(attempt.get()).filter(NodeResponse::isSuccess).map(NodeResponse::text);
             attemptCount++;
         } while (result.isEmpty() && attemptCount < maxAttempts);
         count(result.isPresent(), attemptCount, System.nanoTime() - start);

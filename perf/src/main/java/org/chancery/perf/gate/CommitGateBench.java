@@ -61,8 +61,7 @@ public final class CommitGateBench {
         }
     }
 
-    private void measure(List<EngineVariant> variants, CommitStepTimer times)
-            throws InterruptedException {
+    private void measure(List<EngineVariant> variants, CommitStepTimer times) throws InterruptedException {
         System.out.printf(
                 "%d clients, blocks of %d s, %d rounds after a warm-up round; a case is %d transactions%n",
                 clients, seconds, rounds, RegistrationWorkload.TRANSACTIONS);
@@ -78,9 +77,7 @@ public final class CommitGateBench {
                 }
                 System.out.printf(
                         "  %s %-28s %7.1f transactions/s%n",
-                        round == 0 ? "warm-up" : "round " + round,
-                        variant.name(),
-                        rate);
+                        round == 0 ? "warm-up" : "round " + round, variant.name(), rate);
             }
         }
         List<Double> gated = rates.get(variants.get(0));
@@ -92,7 +89,6 @@ public final class CommitGateBench {
                 gated.stream().mapToDouble(Double::doubleValue).average().orElse(0);
         System.out.printf(
                 "a gated transaction takes %.2f ms for its client; of these %s%n",
-                1000.0 * clients / meanRate,
-                times.report());
+                1000.0 * clients / meanRate, times.report());
     }
 }

@@ -124,9 +124,7 @@ public final class ConformanceCostBench {
         if (print) {
             System.out.printf(
                     "  a checker with all cases in memory: %.1f s, %.0f entries/s of CPU time; it holds %d MB%n",
-                    seconds,
-                    size / seconds,
-                    usedHeap() - heap >> 20);
+                    seconds, size / seconds, usedHeap() - heap >> 20);
         }
         Reference.reachabilityFence(checker);
     }
@@ -151,12 +149,7 @@ public final class ConformanceCostBench {
             System.out.printf(
                     "  a witness, %s: statement after %.2f s (%.2f s of CPU time, entries generated and certificates"
                             + " signed); holds %d MB; state saved in %.0f ms, %.1f MB on the disk%n",
-                    label,
-                    seconds,
-                    busy,
-                    retained >> 20,
-                    (System.nanoTime() - saveStart) / 1e6,
-                    stateBytes() / 1e6);
+                    label, seconds, busy, retained >> 20, (System.nanoTime() - saveStart) / 1e6, stateBytes() / 1e6);
         }
     }
 

@@ -45,8 +45,7 @@ final class RecordSizeReport {
         String kind = json.path("kind").asText();
         JsonNode first = firstElementTransition(json.path("transitions"));
         boolean transition = !NON_CASE_KINDS.contains(kind);
-        String label =
-                first.path("type").asText() + " " + first.path("element").asText();
+        String label = first.path("type").asText() + " " + first.path("element").asText();
         sizes.computeIfAbsent(transition ? label.strip() : "(" + kind + ")", name -> new ArrayList<>())
                 .add(size);
         if (transition) {

@@ -75,13 +75,7 @@ public final class WitnessOverheadBench {
             }
             System.out.printf(
                     "  %s %s %.1f, %s %.1f transactions/s; checkers %d records behind, caught up in %.1f s%n",
-                    round == 0 ? "warm-up" : "round " + round,
-                    on.name(),
-                    with,
-                    off.name(),
-                    without,
-                    records,
-                    seconds);
+                    round == 0 ? "warm-up" : "round " + round, on.name(), with, off.name(), without, records, seconds);
             if (round > 0) {
                 ratios[round - 1] = with / without;
                 behind[round - 1] = records;

@@ -40,7 +40,8 @@ public final class LinearizabilityBench {
         if (directory.isPresent()) {
             bench.checkPublished(directory.get());
         }
-        System.out.println(bench.known + " histories of known verdict, " + bench.mismatches.size() + " with a wrong verdict");
+        System.out.println(
+                bench.known + " histories of known verdict, " + bench.mismatches.size() + " with a wrong verdict");
         bench.mismatches.forEach(System.out::println);
         return bench.mismatches;
     }

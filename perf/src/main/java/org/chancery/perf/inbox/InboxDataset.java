@@ -56,14 +56,12 @@ record InboxDataset(Path data, int open, int closed) {
                     () -> loader.loadClosedTasks(closed), Thread.ofPlatform().daemon()::start);
             loader.loadOpenTasks(open);
             closedTasks.join();
-            System.out.printf(
-                    "%,d open and %,d closed tasks: %.0f s%n", open, closed, Timing.secondsSince(start));
+            System.out.printf("%,d open and %,d closed tasks: %.0f s%n", open, closed, Timing.secondsSince(start));
             IntegrityService.Status status = engine.integrity().check(INTEGRITY_CHECK_TIMEOUT);
             if (status.checked().isEmpty() || !status.isConsistent()) {
                 throw new IOException("the database in " + data + " does not match its ledger: " + status);
             }
-            System.out.printf(
-                    "%,d rows match the ledger: %.0f s%n", status.rows(), Timing.secondsSince(start));
+            System.out.printf("%,d rows match the ledger: %.0f s%n", status.rows(), Timing.secondsSince(start));
         }
         ClerkAccounts.write(data);
         Files.createFile(completeMarker);

@@ -23,7 +23,8 @@ final class UidlResponse {
     /** @throws IllegalStateException if the body is not a UIDL response */
     UidlResponse(String body) {
         try {
-            JsonNode parsed = JsonCodec.JSON.readTree(body.substring(body.startsWith("for(;;);") ? "for(;;);".length() : 0));
+            JsonNode parsed =
+                    JsonCodec.JSON.readTree(body.substring(body.startsWith("for(;;);") ? "for(;;);".length() : 0));
             json = parsed.isArray() ? parsed.path(0) : parsed;
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("the response is not a page", e);

@@ -104,8 +104,8 @@ final class AppendThroughputBench {
     }
 
     private void report(int outstanding, Map<String, List<Double>> rates) {
-        rates.forEach((name, rate) -> System.out.printf(
-                "%3d outstanding: %-24s %s /s%n", outstanding, name, SampleSummary.of(rate)));
+        rates.forEach((name, rate) ->
+                System.out.printf("%3d outstanding: %-24s %s /s%n", outstanding, name, SampleSummary.of(rate)));
         if (rates.size() > 1) {
             System.out.printf(
                     "%3d outstanding: ours ÷ etcd (its best connections, pair by pair): %s%n",
@@ -122,7 +122,9 @@ final class AppendThroughputBench {
                 .orElseThrow();
         System.out.printf(
                 "ours at %d outstanding ÷ etcd's best (%.0f /s): %s; the target is 3%n",
-                maxOutstanding, median(best), SampleSummary.ofRatios(rates.get(maxOutstanding).get(CHANCERY), best));
+                maxOutstanding,
+                median(best),
+                SampleSummary.ofRatios(rates.get(maxOutstanding).get(CHANCERY), best));
     }
 
     private static List<Double> bestOfEtcd(Map<String, List<Double>> rates) {

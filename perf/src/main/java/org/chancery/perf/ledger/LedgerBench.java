@@ -26,7 +26,8 @@ public final class LedgerBench {
                     case VERIFY -> new ReceiptVerificationBench(directory.resolve("verify")).run();
                     case CONFORMANCE ->
                         ConformanceCostBench.run(
-                                directory.resolve("conformance"), options.leaves().getFirst());
+                                directory.resolve("conformance"),
+                                options.leaves().getFirst());
                     case WITNESSES ->
                         WitnessOverheadBench.run(directory.resolve("witnesses"), options.seconds, options.rounds);
                 }

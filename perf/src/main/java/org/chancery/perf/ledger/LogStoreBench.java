@@ -44,10 +44,7 @@ final class LogStoreBench {
         long maxLeaves = options.leaves().getLast();
         System.out.printf(
                 "STORE of one voter, leaves of %d + %d bytes; needs about %.1f GB in %s, deleted afterwards%n",
-                PUBLIC_BYTES,
-                PRIVATE_BYTES,
-                maxLeaves * DISK_PER_LEAF / 1e9,
-                directory);
+                PUBLIC_BYTES, PRIVATE_BYTES, maxLeaves * DISK_PER_LEAF / 1e9, directory);
         try {
             for (long leaves : options.leaves()) {
                 fill(leaves);
@@ -70,8 +67,7 @@ final class LogStoreBench {
                 if ((i + 1) % PROGRESS_INTERVAL == 0) {
                     System.out.printf(
                             "  filled to %,d, %.0f leaves/s%n",
-                            i + 1,
-                            (i + 1 - from) * 1e9 / (System.nanoTime() - start));
+                            i + 1, (i + 1 - from) * 1e9 / (System.nanoTime() - start));
                 }
             }
         }

@@ -50,9 +50,7 @@ final class ReceiptVerificationBench {
         LatencyHistogram times = timeVerification(new ReceiptVerifier(List.of(key), policy), file);
         System.out.printf(
                 "VERIFY a receipt of %d bytes, two witnesses required by the policy: checked in %.3f ms (p99 %.3f)%n",
-                file.length,
-                times.percentile(0.5),
-                times.percentile(0.99));
+                file.length, times.percentile(0.5), times.percentile(0.99));
         timeCommands(receipt);
         DataFiles.deleteRecursively(directory);
     }
@@ -85,11 +83,8 @@ final class ReceiptVerificationBench {
                 "--policy",
                 directory.resolve("data/witnesses.policy").toString());
         Path classes = ChildJvms.codeSource(VerifyCommand.class);
-        List<String> java = List.of(
-                ChildProcesses.jdkTool("java"),
-                "-cp",
-                classes.toString(),
-                VerifyCommand.class.getName());
+        List<String> java =
+                List.of(ChildProcesses.jdkTool("java"), "-cp", classes.toString(), VerifyCommand.class.getName());
         System.out.println(
                 "  java -cp " + classes.getFileName() + " VerifyCommand: " + timeCommand(java, options) + " ms");
         Optional<Path> script = findScript();

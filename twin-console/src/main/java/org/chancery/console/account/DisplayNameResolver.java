@@ -1,11 +1,11 @@
 package org.chancery.console.account;
 
-import org.chancery.engine.Actor;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.chancery.engine.Actor;
 
 /**
  * Resolves the pseudonyms in the engine and the ledger to display names. After an erasure, the account remains until

@@ -69,7 +69,8 @@ class ApiExceptionHandler {
 
     @ExceptionHandler
     ResponseEntity<ProblemDetail> handle(FeatureDisabledException disabled, Locale locale) {
-        return problemResponse(HttpStatus.NOT_FOUND, texts.getTranslation(disabled.getMessage(), locale), disabled.getMessage());
+        return problemResponse(
+                HttpStatus.NOT_FOUND, texts.getTranslation(disabled.getMessage(), locale), disabled.getMessage());
     }
 
     /** Handles a failed ledger read. Nothing was changed, whatever the exception. */

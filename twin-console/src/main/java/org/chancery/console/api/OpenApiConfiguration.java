@@ -86,7 +86,6 @@ class OpenApiConfiguration {
         };
     }
 
-
     /** Adds the error response, and corrects those of methods that return nothing, text or serialised JSON. */
     @Bean
     OperationCustomizer operationResponses() {
@@ -99,8 +98,8 @@ class OpenApiConfiguration {
                 MediaType body = content.remove("*/*");
                 content.put(isString(body) ? "text/plain" : "application/json", body);
             } else {
-                content.replaceAll((type, body) ->
-                        type.endsWith("json") && isString(body) ? body.schema(new JsonSchema()) : body);
+                content.replaceAll(
+                        (type, body) -> type.endsWith("json") && isString(body) ? body.schema(new JsonSchema()) : body);
             }
             responses.addApiResponse("default", new ApiResponse().$ref(PROBLEM));
             return operation;

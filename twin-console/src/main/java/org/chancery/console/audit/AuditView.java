@@ -1,8 +1,5 @@
 package org.chancery.console.audit;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
-import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -20,6 +17,8 @@ import java.util.Locale;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.KeyValueList;
@@ -27,6 +26,7 @@ import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ShardSelector;
 import org.chancery.console.shell.ShardUrls;
 import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;

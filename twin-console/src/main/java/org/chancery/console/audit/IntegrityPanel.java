@@ -1,6 +1,5 @@
 package org.chancery.console.audit;
 
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -8,6 +7,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.KeyValueList;
@@ -87,7 +87,10 @@ class IntegrityPanel extends Section {
         } else if (restorable) {
             actions.add(new Paragraph(t("audit.restore.others")));
         }
-        return MessageBanner.problem(t("audit.wrong", String.valueOf(count)), t("audit.wrong.text"), new AuditDifferenceTable(
+        return MessageBanner.problem(
+                t("audit.wrong", String.valueOf(count)),
+                t("audit.wrong.text"),
+                new AuditDifferenceTable(
                         t("audit.differences"),
                         List.of(
                                 t("audit.table"),
@@ -95,7 +98,8 @@ class IntegrityPanel extends Section {
                                 t("audit.column"),
                                 t("audit.ledger"),
                                 t("audit.live")),
-                        differences), actions);
+                        differences),
+                actions);
     }
 
     private Div restoreForm() {

@@ -1,6 +1,5 @@
 package org.chancery.console.backtest;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -13,6 +12,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.BacktestService.CaseResult;
@@ -121,7 +121,8 @@ class BacktestCaseList extends Section {
     }
 
     private Div footer(Run run, String filter, int page, int until, int all) {
-        Div footer = Widgets.box("backtest-foot", new Span(getTranslation("backtest.page", (page - 1) * PAGE_SIZE + 1, until, all)));
+        Div footer = Widgets.box(
+                "backtest-foot", new Span(getTranslation("backtest.page", (page - 1) * PAGE_SIZE + 1, until, all)));
         if (page > 1) {
             footer.add(new Anchor(
                     BacktestCaseQuery.url(draft, filter, page - 1), getTranslation("backtest.page.previous")));

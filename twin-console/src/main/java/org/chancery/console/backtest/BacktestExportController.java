@@ -1,11 +1,11 @@
 package org.chancery.console.backtest;
 
-import org.chancery.console.shell.DownloadResponses;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.CsvBuilder;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.DownloadResponses;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.BacktestService.CaseResult;
 import org.chancery.engine.BacktestService.Difference;
@@ -64,6 +64,7 @@ class BacktestExportController {
                         uncertainty.fact());
             }
         }
-        return DownloadResponses.of("backtest.csv", MediaType.parseMediaType("text/csv;charset=UTF-8;header=present"), csv.toBytes());
+        return DownloadResponses.of(
+                "backtest.csv", MediaType.parseMediaType("text/csv;charset=UTF-8;header=present"), csv.toBytes());
     }
 }

@@ -1,6 +1,5 @@
 package org.chancery.console.backtest;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeLabel;
@@ -12,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.chancery.console.shell.HtmlCheckbox;
 import org.chancery.console.shell.HtmlSelect;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.BacktestService;
 
 /** A form for selecting the past cases to backtest. */

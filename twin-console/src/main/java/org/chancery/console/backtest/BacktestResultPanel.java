@@ -1,6 +1,5 @@
 package org.chancery.console.backtest;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -10,9 +9,10 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import java.util.function.Function;
-import org.chancery.console.shell.StatisticsFormatter;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.StatisticsFormatter;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.BacktestService.Count;
@@ -42,7 +42,9 @@ class BacktestResultPanel extends Div {
                 context.time().dateTime(run.started(), getLocale())));
         add(summary, when);
         if (!result.skippedShards().isEmpty()) {
-            add(MessageBanner.problem(getTranslation("backtest.shards"), getTranslation("backtest.shards.text", String.join(", ", result.skippedShards()))));
+            add(MessageBanner.problem(
+                    getTranslation("backtest.shards"),
+                    getTranslation("backtest.shards.text", String.join(", ", result.skippedShards()))));
         }
         Div counts = Widgets.box("backtest-counts");
         Div uncertainties = new Div();

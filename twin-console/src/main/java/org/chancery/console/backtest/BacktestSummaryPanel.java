@@ -1,12 +1,12 @@
 package org.chancery.console.backtest;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import java.time.Duration;
 import java.util.Optional;
 import org.chancery.console.shell.MetricTiles;
 import org.chancery.console.shell.StatisticsFormatter;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.BacktestService.Summary;
 import org.chancery.engine.BacktestService.Verdict;

@@ -1,8 +1,5 @@
 package org.chancery.console.backtest;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
-import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
@@ -17,8 +14,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
@@ -107,7 +107,8 @@ public class BacktestView extends AbstractDraftView {
     private void showProgress(Run run, boolean moveFocus) {
         Element bar = new Element("progress").setAttribute("aria-label", t("backtest.progress"));
         Span label = new Span();
-        NativeButton cancel = new ActionButton(t("backtest.cancel"), () -> tryExecute(() -> backtests().cancel(draft.actor(), run.id())));
+        NativeButton cancel = new ActionButton(
+                t("backtest.cancel"), () -> tryExecute(() -> backtests().cancel(draft.actor(), run.id())));
         cancel.setId("backtest-cancel");
         Div progress = Widgets.box("backtest-progress");
         progress.getElement().appendChild(bar);

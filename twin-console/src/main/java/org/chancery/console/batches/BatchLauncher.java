@@ -1,6 +1,5 @@
 package org.chancery.console.batches;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeDetails;
@@ -14,6 +13,7 @@ import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ProcessAdminService.BatchAction;
 import org.chancery.engine.ProcessAdminService.DryRun;
@@ -35,8 +35,7 @@ public record BatchLauncher(ProcessAdminContext context, Div container) {
         try {
             DryRun dryRun = context.adminService().dryRun(CurrentUser.actor(), request);
             if (dryRun.items().isEmpty()) {
-                container.add(
-                        MessageBanner.note(t("dry-run.nothing"), t("dry-run.nothing.text")));
+                container.add(MessageBanner.note(t("dry-run.nothing"), t("dry-run.nothing.text")));
             } else {
                 AdminActionForm form = form(dryRun, service, locale).forDefinition(definitionId);
                 reason.ifPresent(form::withReason);
@@ -45,7 +44,9 @@ public record BatchLauncher(ProcessAdminContext context, Div container) {
         } catch (EngineException error) {
             container.add(
                     error.details().get("element") instanceof String element
-                            ? MessageBanner.problem(t("act.not-done"), context.errorMessage(error.code(), definitionId, element, locale))
+                            ? MessageBanner.problem(
+                                    t("act.not-done"),
+                                    context.errorMessage(error.code(), definitionId, element, locale))
                             : context.errors().banner(error, locale));
         }
     }
@@ -55,7 +56,8 @@ public record BatchLauncher(ProcessAdminContext context, Div container) {
         KeyValueList details = new BatchRequestDetails(context, dryRun.request(), service, locale)
                 .addItem(
                         t("dry-run.count"),
-                        Widgets.span("dry-count", t("batch.number", dryRun.items().size())));
+                        Widgets.span(
+                                "dry-count", t("batch.number", dryRun.items().size())));
         if (dryRun.remaining() > 0) {
             details.addItem(t("dry-run.left"), t("batch.number", dryRun.remaining()));
         }

@@ -1,7 +1,5 @@
 package org.chancery.console.batches;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -13,8 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.ProcessAdminService.Batch;
@@ -74,8 +74,8 @@ class BatchPanel extends Div {
         if (!possible.equals(offered)) {
             offered = possible;
             buttons.removeAll();
-            possible.forEach(control -> buttons.add(new ActionButton(
-                    getTranslation("batch.steer." + control), () -> openControlForm(batch, control))));
+            possible.forEach(control -> buttons.add(
+                    new ActionButton(getTranslation("batch.steer." + control), () -> openControlForm(batch, control))));
         }
         if (!failures.equals(listed)) {
             listed = failures;

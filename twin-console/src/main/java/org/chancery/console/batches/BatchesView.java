@@ -1,6 +1,5 @@
 package org.chancery.console.batches;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -16,6 +15,7 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ProcessAdminService.Batch;
 import org.chancery.engine.ShardRegistry;
@@ -85,7 +85,8 @@ public class BatchesView extends AbstractConsoleView implements BeforeEnterObser
     }
 
     private void render(List<Batch> batches) {
-        DataTable rows = DataTable.translated("batches.title", "batch.act", "batch.service", "batch.by", "batch.state", "batch.progress");
+        DataTable rows = DataTable.translated(
+                "batches.title", "batch.act", "batch.service", "batch.by", "batch.state", "batch.progress");
         bars.clear();
         Map<String, String> services = new HashMap<>();
         for (Batch batch : batches) {
@@ -97,8 +98,7 @@ public class BatchesView extends AbstractConsoleView implements BeforeEnterObser
                     text(services.computeIfAbsent(batch.service(), key -> context.serviceTitle(key, getLocale()))),
                     new Div(
                             new Div(context.personName(batch.by(), this)),
-                            Widgets.styled(
-                                    text(context.time().dateTime(batch.at(), getLocale())), "muted")),
+                            Widgets.styled(text(context.time().dateTime(batch.at(), getLocale())), "muted")),
                     Widgets.styled(text(t("batch.state." + batch.state())), "tag"),
                     bars.get(batch.id()));
         }

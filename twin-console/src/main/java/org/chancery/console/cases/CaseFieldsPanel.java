@@ -1,6 +1,5 @@
 package org.chancery.console.cases;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Paragraph;
@@ -9,6 +8,7 @@ import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseService;
 
 /** Shows the data entered and decided in a case, as far as the user may see it. */

@@ -1,6 +1,5 @@
 package org.chancery.console.cases;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -20,6 +19,7 @@ import java.util.TreeMap;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 
@@ -117,8 +117,10 @@ class CaseHistoryList extends Div {
 
     private Div counterpartLinks(CounterpartRecord other) {
         String entry = String.valueOf(other.entry());
-        Anchor receipt = Widgets.downloadLink(other.receiptUrl(), other.shard() + "-" + entry + ".receipt", getTranslation("trail.other.receipt"));
-        return Widgets.box("links", new Anchor(other.ledgerUrl(), getTranslation("trail.other", entry, other.shard())), receipt);
+        Anchor receipt = Widgets.downloadLink(
+                other.receiptUrl(), other.shard() + "-" + entry + ".receipt", getTranslation("trail.other.receipt"));
+        return Widgets.box(
+                "links", new Anchor(other.ledgerUrl(), getTranslation("trail.other", entry, other.shard())), receipt);
     }
 
     /** Links to the case's state after this entry, unless that state is already displayed. */

@@ -1,7 +1,5 @@
 package org.chancery.console.cases;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Key;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
@@ -20,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
@@ -96,7 +96,8 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
             list.add(emptyState());
             return;
         }
-        DataTable rows = DataTable.translated("cases.title", "case.number", "case.subject", "case.status", "case.started", "case.promised");
+        DataTable rows = DataTable.translated(
+                "cases.title", "case.number", "case.subject", "case.status", "case.started", "case.promised");
         found.stream().limit(PAGE_SIZE).forEach(summary -> addRow(rows, summary));
         list.add(rows, pager(found.size() > PAGE_SIZE));
     }

@@ -1,6 +1,5 @@
 package org.chancery.console.cases;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.UserTaskService;
@@ -47,7 +47,9 @@ class CaseStatusPanel extends Div {
         }
         boolean administrator = CurrentUser.actor().roles().contains(Actor.Role.ADMINISTRATOR);
         view.incidents()
-                .forEach((element, reason) -> add(MessageBanner.problem(getTranslation("case.stuck", texts.elementName(view.definitionId(), element, "", locale)), administrator ? reason : getTranslation("case.stuck.text"))));
+                .forEach((element, reason) -> add(MessageBanner.problem(
+                        getTranslation("case.stuck", texts.elementName(view.definitionId(), element, "", locale)),
+                        administrator ? reason : getTranslation("case.stuck.text"))));
         add(view.tokens().isEmpty() ? new Paragraph(getTranslation("case.finished")) : activeSteps);
         Optional.ofNullable(texts.get(view.definitionId(), locale)
                         .get("status." + view.summary().status()))

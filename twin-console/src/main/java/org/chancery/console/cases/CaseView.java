@@ -1,6 +1,5 @@
 package org.chancery.console.cases;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -26,6 +25,7 @@ import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.TermNameResolver;
 import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.sla.SlaPanel;
 import org.chancery.console.sla.SlaPanelFactory;
 import org.chancery.engine.CaseCertificationService;
@@ -116,16 +116,17 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         Div below = Widgets.box("below", fields, history);
         add(back, historyBanner, header, clock);
         addModulePanels(false);
-add(where);
-addModulePanels(true);
-        add( certificationSection, documents, below, erasurePanel);
+        add(where);
+        addModulePanels(true);
+        add(certificationSection, documents, below, erasurePanel);
         live.subscribe(this, this::refresh);
     }
 
-private void addModulePanels(boolean belowDiagram) {
-modulePanels.stream().filter(panel -> panel.isBelowDiagram() == belowDiagram).forEach(panel -> getElement().appendChild(panel.getElement()));
-}
-
+    private void addModulePanels(boolean belowDiagram) {
+        modulePanels.stream()
+                .filter(panel -> panel.isBelowDiagram() == belowDiagram)
+                .forEach(panel -> getElement().appendChild(panel.getElement()));
+    }
 
     @Override
     public void setParameter(BeforeEvent event, String caseNumber) {
@@ -226,7 +227,10 @@ modulePanels.stream().filter(panel -> panel.isBelowDiagram() == belowDiagram).fo
         now.steps().stream()
                 .filter(step -> step.leaf() == now.at())
                 .findFirst()
-                .ifPresent(step -> historyBanner.add(MessageBanner.note(t("case.past", String.valueOf(now.at()), time.dateTimeWithSeconds(step.at(), getLocale())), t("case.past.text"), back)));
+                .ifPresent(step -> historyBanner.add(MessageBanner.note(
+                        t("case.past", String.valueOf(now.at()), time.dateTimeWithSeconds(step.at(), getLocale())),
+                        t("case.past.text"),
+                        back)));
     }
 
     private void showCertification(CaseService.View view, CaseCertificationService.Certification now) {

@@ -30,8 +30,7 @@ class CaseWitnessTable extends Div {
     CaseWitnessTable(List<WitnessProgress> witnesses, DateTimeFormats time) {
         this.time = time;
         addClassName("witnessed");
-        DataTable rows =
-                DataTable.translated("seal.witnesses", "seal.witness", "seal.cosigned", "seal.judged");
+        DataTable rows = DataTable.translated("seal.witnesses", "seal.witness", "seal.cosigned", "seal.judged");
         witnesses.forEach(item -> rows.addRow(new Span(item.witness()), cosignatureCell(item), conformanceCell(item)));
         add(new H3(t("seal.witnesses")), rows);
     }

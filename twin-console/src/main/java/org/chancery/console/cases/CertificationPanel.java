@@ -1,6 +1,5 @@
 package org.chancery.console.cases;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -13,6 +12,7 @@ import java.util.stream.IntStream;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.ledger.CertificationStatus;
 
@@ -96,7 +96,8 @@ class CertificationPanel extends Div {
     }
 
     private DataTable signatureTable(CertificationStatus status) {
-        DataTable rows = DataTable.translated("seal.signatures", "seal.witness", "seal.states", "seal.signed", "seal.size");
+        DataTable rows =
+                DataTable.translated("seal.signatures", "seal.witness", "seal.states", "seal.signed", "seal.size");
         for (CertificationStatus.Signature signature : status.signatures()) {
             rows.addRow(
                     new Span(signature.witness()),

@@ -1,6 +1,5 @@
 package org.chancery.console.cases;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
@@ -11,6 +10,7 @@ import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 
@@ -34,7 +34,8 @@ public class InterventionHistory extends Div {
         }
         CaseStepFormatter formatter =
                 new CaseStepFormatter(definitionId, texts, time, getLocale(), this::getTranslation);
-        DataTable rows = DataTable.translated("intervene.history", "intervene.what", "intervene.who", "intervene.entry");
+        DataTable rows =
+                DataTable.translated("intervene.history", "intervene.what", "intervene.who", "intervene.entry");
         for (CaseService.Step step : interventions.reversed()) {
             String leaf = String.valueOf(step.leaf());
             Span when = Widgets.span("muted", time.dateTimeWithSeconds(step.at(), getLocale()));

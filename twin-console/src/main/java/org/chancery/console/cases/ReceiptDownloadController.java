@@ -1,18 +1,15 @@
 package org.chancery.console.cases;
 
-import org.chancery.console.shell.DownloadResponses;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.chancery.audit.CaseProofPage;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.api.LogKeyFile;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.DownloadResponses;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.Receipt;
-import org.chancery.audit.CaseProofPage;
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;

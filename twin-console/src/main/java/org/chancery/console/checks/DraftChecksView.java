@@ -1,13 +1,13 @@
 package org.chancery.console.checks;
 
-import org.chancery.console.shell.ActionButton;
-import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
@@ -40,5 +40,4 @@ public class DraftChecksView extends AbstractDraftView {
         NativeButton retry = new ActionButton(t("checks.again"), () -> tryExecute(this::reload));
         return new Div(context.errors().banner(error, getLocale()), retry);
     }
-
 }

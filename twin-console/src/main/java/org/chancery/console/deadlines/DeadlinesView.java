@@ -1,6 +1,5 @@
 package org.chancery.console.deadlines;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Nav;
@@ -25,6 +24,7 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.sla.SlaFormatter;
 import org.chancery.console.sla.SlaPanelFactory;
 import org.chancery.console.sla.SlaStatusTag;

@@ -1,7 +1,7 @@
 package org.chancery.console.documents;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.ListItem;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.DocumentService.Comment;
 import org.chancery.engine.DocumentService.State;
 

@@ -1,7 +1,5 @@
 package org.chancery.console.documents;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
@@ -17,6 +15,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.UserAccount;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.DocumentService.Comment;

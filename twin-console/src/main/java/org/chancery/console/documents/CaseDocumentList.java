@@ -1,6 +1,5 @@
 package org.chancery.console.documents;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.component.html.Code;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.DocumentService.Document;
 import org.chancery.engine.DocumentService.Party;
 import org.chancery.engine.DocumentService.State;
@@ -72,10 +72,12 @@ class CaseDocumentList extends Div {
                 new Anchor(DocumentDownloadController.url(number, document.id()), document.name(), AnchorTarget.BLANK);
         link.setRouterIgnore(true);
         link.getElement().setAttribute("data-icon", "clip");
-        Span about = Widgets.span("byline", getTranslation(
-                document.scanned() ? "papers.document.scanned" : "papers.document.unscanned",
-                document.type().name(),
-                Math.ceilDiv(document.size(), 1024)));
+        Span about = Widgets.span(
+                "byline",
+                getTranslation(
+                        document.scanned() ? "papers.document.scanned" : "papers.document.unscanned",
+                        document.type().name(),
+                        Math.ceilDiv(document.size(), 1024)));
         Span erasedWith = Widgets.styled(new Span(subjects.describe(document.about())), "byline");
         Div actions = Widgets.box("paper-acts", proof(document));
         if (editable && document.by().equals(CurrentUser.actor().personId())) {

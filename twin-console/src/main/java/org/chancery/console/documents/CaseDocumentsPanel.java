@@ -1,12 +1,12 @@
 package org.chancery.console.documents;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.function.Function;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.DocumentService.DocumentSet;
 import org.chancery.engine.EngineException;
 

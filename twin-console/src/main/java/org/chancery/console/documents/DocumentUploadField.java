@@ -1,6 +1,5 @@
 package org.chancery.console.documents;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HasComponents;
@@ -21,6 +20,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.DocumentPolicy;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.DocumentService.Type;

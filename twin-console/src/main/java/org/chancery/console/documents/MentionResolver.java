@@ -1,6 +1,5 @@
 package org.chancery.console.documents;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
@@ -13,6 +12,7 @@ import java.util.regex.Pattern;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.account.UserAccount;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 
 /** Resolves mentions in comments: {@code @} followed by a clerk's user name. */

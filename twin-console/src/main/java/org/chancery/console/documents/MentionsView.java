@@ -1,6 +1,5 @@
 package org.chancery.console.documents;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.DocumentService.Mention;
 import org.chancery.engine.ShardRegistry;

@@ -1,10 +1,10 @@
 package org.chancery.console.documents;
 
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeLabel;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.HtmlSelect;
 
 /** A select with a separate button, so that browsing the options with the arrow keys triggers nothing. */

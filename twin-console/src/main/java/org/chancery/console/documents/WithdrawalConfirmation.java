@@ -1,7 +1,7 @@
 package org.chancery.console.documents;
 
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.NativeDetails;
+import org.chancery.console.shell.ActionButton;
 
 /** Asks for confirmation before withdrawing an item, which cannot be undone. */
 class WithdrawalConfirmation extends NativeDetails {

@@ -1,7 +1,5 @@
 package org.chancery.console.editor;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
@@ -14,7 +12,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.chancery.console.editor.DraftFileEditor.Marker;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
@@ -144,8 +144,8 @@ class DraftCommentList extends EditorAnnotationList {
             refresh();
         });
         resolve.addClassNames("link", "resolve");
-        resolve.setVisible(form.isVisible()
-                && currentDraft.actor().hasAnyRole(Actor.Role.ANALYST, Actor.Role.ADMINISTRATOR));
+        resolve.setVisible(
+                form.isVisible() && currentDraft.actor().hasAnyRole(Actor.Role.ANALYST, Actor.Role.ADMINISTRATOR));
         return resolve;
     }
 

@@ -1,6 +1,5 @@
 package org.chancery.console.editor;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.console.shell.ConsoleNavigator;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;

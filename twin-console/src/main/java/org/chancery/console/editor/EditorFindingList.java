@@ -1,7 +1,5 @@
 package org.chancery.console.editor;
 
-import java.util.function.Supplier;
-import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -12,8 +10,10 @@ import com.vaadin.flow.component.html.UnorderedList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.chancery.console.editor.DraftFileEditor.Marker;
+import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
@@ -94,7 +94,6 @@ class EditorFindingList extends EditorAnnotationList {
         setSummaryText(getTranslation("edit.findings.failed"));
         setContent(new Div(context.errors().banner(error, getLocale())));
     }
-
 
     private void finish() {
         getElement().removeAttribute("aria-busy");

@@ -1,7 +1,5 @@
 package org.chancery.console.editor;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
@@ -14,8 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.Widgets;
 
 /** The toolbar above the editor: selects, adds and removes files, and shows the save status. */
 class EditorToolbar extends Div {

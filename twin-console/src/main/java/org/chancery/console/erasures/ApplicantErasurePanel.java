@@ -1,6 +1,5 @@
 package org.chancery.console.erasures;
 
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
@@ -8,6 +7,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
@@ -47,7 +47,8 @@ public class ApplicantErasurePanel extends Section {
                 .toList();
         requests.forEach(one -> body.add(formatter.details(one, getLocale())));
         if (requests.stream().noneMatch(one -> one.person().equals(actor.personId()))) {
-            NativeButton requestButton = new ActionButton(getTranslation("erasure.own.ask"), this::requestErasure).plain();
+            NativeButton requestButton =
+                    new ActionButton(getTranslation("erasure.own.ask"), this::requestErasure).plain();
             body.add(new Paragraph(getTranslation("erasure.own.text")), requestButton);
         }
     }

@@ -1,6 +1,5 @@
 package org.chancery.console.erasures;
 
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
@@ -9,6 +8,7 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
@@ -39,7 +39,8 @@ class DataSubjectsPanel extends Section {
             add(new Paragraph(getTranslation("erasures.persons.none")));
             return;
         }
-        DataTable rows = DataTable.translated("erasures.persons.caption", "erasures.whom", "erasure.state", "erasure.open");
+        DataTable rows =
+                DataTable.translated("erasures.persons.caption", "erasures.whom", "erasure.state", "erasure.open");
         for (DataSubject person : persons) {
             rows.addRow(formatter.describePerson(person, getLocale()), stateCell(person), actionCell(person));
         }
@@ -61,7 +62,9 @@ class DataSubjectsPanel extends Section {
         errors.reportIn(request, () -> {
             Actor actor = CurrentUser.actor();
             List<Hold> holds = engine.erasures().holds(actor, caseNumber, person.id());
-            MessageBanner banner = MessageBanner.note(getTranslation("erasures.request.title"), getTranslation(person.applicant() ? "erasures.request.applicant" : "erasures.request.text"));
+            MessageBanner banner = MessageBanner.note(
+                    getTranslation("erasures.request.title"),
+                    getTranslation(person.applicant() ? "erasures.request.applicant" : "erasures.request.text"));
             banner.add(formatter.describePerson(person, getLocale()));
             banner.add(new AffectedDocumentsPanel(
                     engine.erasures().affectedDocuments(actor, caseNumber, person.id()), formatter));

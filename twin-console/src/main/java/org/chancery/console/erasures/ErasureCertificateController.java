@@ -1,8 +1,8 @@
 package org.chancery.console.erasures;
 
-import org.chancery.console.shell.DownloadResponses;
 import java.util.function.BiFunction;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.DownloadResponses;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
@@ -28,7 +28,7 @@ public class ErasureCertificateController {
     }
 
     /** Responds with a certificate, or with 404 if the user may not see it. */
-public static ResponseEntity<byte[]> download(String id, BiFunction<Actor, String, Receipt> certificate) {
+    public static ResponseEntity<byte[]> download(String id, BiFunction<Actor, String, Receipt> certificate) {
         try {
             String text = certificate.apply(CurrentUser.actor(), id).text();
             String name = "erasure-" + id.replaceAll("[^A-Za-z0-9_-]", "") + ".receipt";

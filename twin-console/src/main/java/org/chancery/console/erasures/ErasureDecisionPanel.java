@@ -1,11 +1,11 @@
 package org.chancery.console.erasures;
 
-import org.chancery.console.shell.ApprovalBar;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ApprovalBar;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor;

@@ -1,6 +1,5 @@
 package org.chancery.console.erasures;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
@@ -12,6 +11,7 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.ErasureService.AffectedDocument;
 import org.chancery.engine.ErasureService.DataSubject;
@@ -107,11 +107,11 @@ public final class ErasureFormatter {
     }
 
     public KeyValueList details(Erasure erasure, Locale locale) {
-return details(erasure, "receipts/erasures/", locale);
-}
+        return details(erasure, "receipts/erasures/", locale);
+    }
 
-/** @param basePath the URL of its certificate, without the id */
-public KeyValueList details(Progress erasure, String basePath, Locale locale) {
+    /** @param basePath the URL of its certificate, without the id */
+    public KeyValueList details(Progress erasure, String basePath, Locale locale) {
         KeyValueList details = new KeyValueList()
                 .addItem(message(locale, "erasure.state"), state(erasure, locale))
                 .addItem(message(locale, "erasure.ground"), message(locale, "erasure.ground." + erasure.legalBasis()))

@@ -1,6 +1,5 @@
 package org.chancery.console.erasures;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import java.util.LinkedHashMap;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.HtmlSelect;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService.LegalBasis;
 

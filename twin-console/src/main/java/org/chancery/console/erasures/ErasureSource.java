@@ -1,8 +1,8 @@
 package org.chancery.console.erasures;
 
-import java.util.Optional;
-import java.util.List;
 import com.vaadin.flow.component.Component;
+import java.util.List;
+import java.util.Optional;
 import org.chancery.engine.ErasureService.Progress;
 
 /**
@@ -12,26 +12,26 @@ import org.chancery.engine.ErasureService.Progress;
  */
 public interface ErasureSource<E extends Progress> {
 
-/**
- * Describes a search field. All but the URL parameter are message keys.
- *
- * @param column the heading of the list's first column, which also holds case numbers
- */
-public record Search(String parameter, String label, String button, String column) {}
+    /**
+     * Describes a search field. All but the URL parameter are message keys.
+     *
+     * @param column the heading of the list's first column, which also holds case numbers
+     */
+    public record Search(String parameter, String label, String button, String column) {}
 
-Search search();
+    Search search();
 
-/** Creates the panel that lists the matching subjects and offers to erase them. */
-Component subjectsPanel(String query);
+    /** Creates the panel that lists the matching subjects and offers to erase them. */
+    Component subjectsPanel(String query);
 
-List<E> list();
+    List<E> list();
 
-/** Finds a request that may be too old for {@link #list}. */
-default Optional<E> find(String id) {
-return Optional.empty();
-}
+    /** Finds a request that may be too old for {@link #list}. */
+    default Optional<E> find(String id) {
+        return Optional.empty();
+    }
 
-Component subjectLink(E erasure);
+    Component subjectLink(E erasure);
 
-ErasureDecisionPanel decisionPanel(E erasure);
+    ErasureDecisionPanel decisionPanel(E erasure);
 }

@@ -1,6 +1,5 @@
 package org.chancery.console.form;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.LedgerException;
 

@@ -1,6 +1,5 @@
 package org.chancery.console.form;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HasComponents;
@@ -14,6 +13,7 @@ import java.util.Set;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.DocumentService.Draft;
 import org.chancery.engine.EngineException;

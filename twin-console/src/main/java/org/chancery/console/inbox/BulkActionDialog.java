@@ -1,8 +1,5 @@
 package org.chancery.console.inbox;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
-import org.chancery.engine.DaemonThreads;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.Tag;
@@ -26,11 +23,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 import org.chancery.engine.BulkTaskOperation;
 import org.chancery.engine.BulkTaskOperation.Action;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.InboxService;
 import org.chancery.engine.InboxService.FilterOptions;
@@ -271,7 +271,8 @@ class BulkActionDialog extends HtmlContainer {
     }
 
     private NativeButton closeButton(String key) {
-        return new ActionButton("bulk-close", formatter.t(key), () -> getElement().callJsFunction("close"));
+        return new ActionButton(
+                "bulk-close", formatter.t(key), () -> getElement().callJsFunction("close"));
     }
 
     private static NativeButton primaryButton(String text, Runnable action) {

@@ -1,6 +1,5 @@
 package org.chancery.console.inbox;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
@@ -10,6 +9,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.cases.CaseStatusTag;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseService.Summary;
 import org.chancery.engine.InboxService;
 

@@ -1,7 +1,5 @@
 package org.chancery.console.inbox;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import java.util.ArrayList;
@@ -13,7 +11,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.InboxService.Column;
 import org.chancery.engine.InboxService.Condition;
 import org.chancery.engine.InboxService.Condition.Operator;
@@ -55,11 +55,17 @@ class InboxFilterForm extends Div {
                         .noneMatch(jurisdiction -> jurisdiction.field().equals(column.key())))
                 .forEach(column -> addConditionFields(column, filter));
         LabelledField sort = addSortField(location.sort(), columns.values());
-        NativeButton apply = new ActionButton("filter-apply", formatter.t("inbox.form.apply"), () -> navigate.accept(location.withFilter(
+        NativeButton apply = new ActionButton(
+                "filter-apply",
+                formatter.t("inbox.form.apply"),
+                () -> navigate.accept(location.withFilter(
                         filter.withService(service.value(), step.value(), conditions()),
                         InboxLocation.parseSort(sort.value()))));
         fields.addClassName("inbox-fields");
-        Div buttons = Widgets.box("inbox-buttons", apply, location.withFilter(Filter.of(filter.whose()), Sort.URGENCY).link(formatter.t("inbox.filter.clear")));
+        Div buttons = Widgets.box(
+                "inbox-buttons",
+                apply,
+                location.withFilter(Filter.of(filter.whose()), Sort.URGENCY).link(formatter.t("inbox.filter.clear")));
         add(fields, buttons);
     }
 

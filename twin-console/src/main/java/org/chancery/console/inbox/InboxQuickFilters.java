@@ -1,6 +1,5 @@
 package org.chancery.console.inbox;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Nav;
 import com.vaadin.flow.component.html.Span;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.InboxService;
 import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.FilterOptions;

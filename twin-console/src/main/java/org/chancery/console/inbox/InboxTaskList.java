@@ -1,7 +1,5 @@
 package org.chancery.console.inbox;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
@@ -20,7 +18,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.HtmlCheckbox;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 import org.chancery.engine.BulkTaskOperation;
 import org.chancery.engine.InboxService;
@@ -85,7 +85,10 @@ class InboxTaskList extends Div {
         bar.addClassName("bulk-bar");
         bar.add(selectAll);
         for (BulkTaskOperation.Action action : BulkTaskOperation.Action.values()) {
-            NativeButton button = new ActionButton("bulk-" + action.name().toLowerCase(Locale.ROOT), formatter.t("inbox.bulk." + action), () -> listener.onBulkAction(action));
+            NativeButton button = new ActionButton(
+                    "bulk-" + action.name().toLowerCase(Locale.ROOT),
+                    formatter.t("inbox.bulk." + action),
+                    () -> listener.onBulkAction(action));
             bulkButtons.add(button);
             bar.add(button);
         }

@@ -1,6 +1,5 @@
 package org.chancery.console.inbox;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.RouterLink;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.chancery.console.shell.HtmlCheckbox;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.InboxService.Column;
 import org.chancery.engine.InboxService.Row;
 import org.chancery.engine.InboxService.Value;

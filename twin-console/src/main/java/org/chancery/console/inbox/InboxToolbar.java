@@ -1,6 +1,5 @@
 package org.chancery.console.inbox;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.dom.Element;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.InboxService;
 import org.chancery.engine.InboxService.Filter;

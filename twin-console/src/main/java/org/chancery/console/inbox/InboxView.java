@@ -1,7 +1,5 @@
 package org.chancery.console.inbox;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
@@ -21,6 +19,7 @@ import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.HtmlCheckbox;
@@ -29,6 +28,7 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.BulkTaskOperation;
 import org.chancery.engine.Engine;
@@ -198,8 +198,7 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
         replaceLocation(location.withTask(next.row().task().id()));
         refresh();
         showTask();
-        MessageBanner explanation =
-                MessageBanner.note(t("inbox.next.why"), formatter.explainNext(next));
+        MessageBanner explanation = MessageBanner.note(t("inbox.next.why"), formatter.explainNext(next));
         explanation.setId("inbox-why");
         detail.addComponentAsFirst(explanation);
         focus(explanation);

@@ -1,16 +1,16 @@
 package org.chancery.console.inbox;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import java.util.List;
 import java.util.function.Consumer;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.InboxService;
 import org.chancery.engine.InboxService.Filter;
@@ -45,11 +45,15 @@ class SaveFilterForm extends Div {
                 choices.departments(),
                 formatter::department);
         Div fields = Widgets.box("inbox-fields", name, group);
-        NativeButton save = new ActionButton("save-do", formatter.t("inbox.save.do"), () -> execute(
+        NativeButton save = new ActionButton(
+                "save-do",
+                formatter.t("inbox.save.do"),
+                () -> execute(
                         () -> inboxService.saveFilter(
                                 CurrentUser.actor(), name.value(), group.value(), filter, location.sort()),
                         formatter.t("inbox.save.done", name.value())));
-        Paragraph summary = Widgets.muted(formatter.t("inbox.save.what", String.join(" · ", formatter.describeFilter(filter, choices))));
+        Paragraph summary = Widgets.muted(
+                formatter.t("inbox.save.what", String.join(" · ", formatter.describeFilter(filter, choices))));
         Div buttons = Widgets.box("inbox-buttons", save);
         for (SavedFilter one : saved.stream().filter(SavedFilter::removable).toList()) {
             NativeButton remove = new NativeButton(

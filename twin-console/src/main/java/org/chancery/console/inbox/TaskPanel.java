@@ -1,6 +1,5 @@
 package org.chancery.console.inbox;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -15,6 +14,7 @@ import org.chancery.console.form.CaseForm;
 import org.chancery.console.form.FormPanel;
 import org.chancery.console.form.TaskDraftControl;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.OrganisationService;
 import org.chancery.engine.UserTaskService;
@@ -139,6 +139,7 @@ class TaskPanel extends Div {
     private void complete(UserTaskService.Task task, Map<String, Object> values) {
         context.engine.tasks().complete(CurrentUser.actor(), task.id(), values);
         RouterLink follow = new RouterLink(getTranslation("inbox.task.follow"), CaseView.class, task.caseNumber());
-        listener.onFinished(MessageBanner.done(getTranslation("inbox.task.done"), getTranslation("inbox.task.done.text", name(task)), follow));
+        listener.onFinished(MessageBanner.done(
+                getTranslation("inbox.task.done"), getTranslation("inbox.task.done.text", name(task)), follow));
     }
 }

@@ -1,6 +1,5 @@
 package org.chancery.console.inbox;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.sla.SlaPanelFactory;
 import org.chancery.engine.Engine;
 import org.chancery.engine.UserTaskService;
@@ -71,7 +71,7 @@ public final class TaskPanelFactory {
         if (!task.caseNumber().isEmpty()) {
             CaseProgressPanel progress = new CaseProgressPanel(engine, texts, time, people, live, task.caseNumber());
             modules.forEach(module -> sidebar.add(module.taskPanels(task.caseNumber())));
-            sidebar.add( progress, documentPanels.create(task.caseNumber(), H3::new), progress.history());
+            sidebar.add(progress, documentPanels.create(task.caseNumber(), H3::new), progress.history());
         }
         return sidebar;
     }

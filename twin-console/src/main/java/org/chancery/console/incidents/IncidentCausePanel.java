@@ -1,7 +1,5 @@
 package org.chancery.console.incidents;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -18,10 +16,12 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.batches.AdminActionForm;
 import org.chancery.console.batches.BatchLauncher;
 import org.chancery.console.batches.ProcessAdminContext;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ProcessAdminService.Cause;
 import org.chancery.engine.ProcessAdminService.Incident;
@@ -42,7 +42,8 @@ class IncidentCausePanel extends Div {
     private final Div formArea = new Div();
     private final Div list = new Div();
     private final Div content = new Div();
-    private final MessageBanner resolvedBanner = MessageBanner.done(getTranslation("incidents.gone"), getTranslation("incidents.gone.text"));
+    private final MessageBanner resolvedBanner =
+            MessageBanner.done(getTranslation("incidents.gone"), getTranslation("incidents.gone.text"));
     private transient Optional<Cause> rendered = Optional.empty();
 
     IncidentCausePanel(ProcessAdminContext context, String id) {
@@ -80,8 +81,11 @@ class IncidentCausePanel extends Div {
                     details.add(new NativeDetails(t("incidents.trace"), lines));
                 });
         if (buttons.getComponentCount() == 0 && cause.source() != Source.MESSAGE) {
-            buttons.add(new ActionButton(t("incidents.retry-all"), () -> new BatchLauncher(context, formArea)
-                                    .open(Request.retry(id), cause.service(), cause.definitionId())).primary());
+            buttons.add(new ActionButton(
+                            t("incidents.retry-all"),
+                            () -> new BatchLauncher(context, formArea)
+                                    .open(Request.retry(id), cause.service(), cause.definitionId()))
+                    .primary());
         }
         showIncidents(cause, incidents);
     }
@@ -96,18 +100,16 @@ class IncidentCausePanel extends Div {
         cause.note().ifPresent(note -> {
             String by =
                     context.personName(note.by(), this) + " · " + context.time().dateTime(note.at(), locale);
-            all.addItem(
-                    t("incidents.note"),
-                    new Div(new Div(note.text()), Widgets.styled(new Span(by), "muted")));
+            all.addItem(t("incidents.note"), new Div(new Div(note.text()), Widgets.styled(new Span(by), "muted")));
         });
         return all;
     }
 
     private void showIncidents(Cause cause, List<Incident> incidents) {
-        DataTable rows =
-                DataTable.translated("incidents.cases", "case.number", "incidents.since", "act.column");
+        DataTable rows = DataTable.translated("incidents.cases", "case.number", "incidents.since", "act.column");
         for (Incident incident : incidents) {
-            NativeButton retry = Widgets.styled(new NativeButton(t("act.retry"), click -> openRetryForm(incident)), "link");
+            NativeButton retry =
+                    Widgets.styled(new NativeButton(t("act.retry"), click -> openRetryForm(incident)), "link");
             retry.setAriaLabel(t("act.retry.of", incident.caseNumber()));
             rows.addRow(
                     ProcessAdminContext.caseLink(incident.caseNumber()),
@@ -128,8 +130,7 @@ class IncidentCausePanel extends Div {
                         reason -> {
                             context.adminService().retry(CurrentUser.actor(), incident.id(), reason);
                             feedback.removeAll();
-                            feedback.add(
-                                    MessageBanner.done(t("act.done"), t("act.retry.done")));
+                            feedback.add(MessageBanner.done(t("act.done"), t("act.retry.done")));
                             refresh();
                         },
                         new Paragraph(t("batch.effect.RETRY")))

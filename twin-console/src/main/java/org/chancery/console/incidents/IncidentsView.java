@@ -1,6 +1,5 @@
 package org.chancery.console.incidents;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -18,6 +17,7 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ProcessAdminService.Cause;
 import org.chancery.engine.ShardRegistry;
 
@@ -58,8 +58,7 @@ public class IncidentsView extends AbstractConsoleView implements BeforeEnterObs
     }
 
     private void showAll() {
-        header.add(
-                new H1(t("incidents.title")), Widgets.lead(t("incidents.lead")));
+        header.add(new H1(t("incidents.title")), Widgets.lead(t("incidents.lead")));
         rendered = Optional.empty();
         refresh = this::refreshList;
         refreshList();
@@ -76,7 +75,8 @@ public class IncidentsView extends AbstractConsoleView implements BeforeEnterObs
             content.add(Widgets.emptyState(t("incidents.none")));
             return;
         }
-        DataTable rows = DataTable.translated("incidents.title", "incidents.step", "incidents.count", "incidents.failure", "incidents.last");
+        DataTable rows = DataTable.translated(
+                "incidents.title", "incidents.step", "incidents.count", "incidents.failure", "incidents.last");
         causes.forEach(cause -> addRow(rows, cause));
         content.add(rows);
     }
@@ -88,9 +88,7 @@ public class IncidentsView extends AbstractConsoleView implements BeforeEnterObs
         Div failure = new Div(new Div(t("incidents.source." + cause.source())), new Code(cause.failure()));
         cause.note().ifPresent(note -> failure.add(Widgets.styled(new Paragraph(note.text()), "inset")));
         rows.addRow(
-                new Div(
-                        step,
-                        Widgets.styled(new Div(context.serviceTitle(cause.service(), getLocale())), "muted")),
+                new Div(step, Widgets.styled(new Div(context.serviceTitle(cause.service(), getLocale())), "muted")),
                 Widgets.styled(text(t("batch.number", cause.count())), "stuck-count"),
                 failure,
                 text(context.time().dateTime(cause.last(), getLocale())));

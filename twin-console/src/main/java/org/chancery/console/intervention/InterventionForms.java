@@ -1,6 +1,5 @@
 package org.chancery.console.intervention;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Code;
@@ -17,6 +16,7 @@ import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.shell.HtmlCheckboxGroup;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ProcessAdminService;
 import org.chancery.engine.ProcessAdminService.ExecutionState;
 import org.chancery.engine.ProcessAdminService.Incident;

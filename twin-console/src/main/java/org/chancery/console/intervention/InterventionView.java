@@ -1,7 +1,5 @@
 package org.chancery.console.intervention;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -24,10 +22,12 @@ import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.cases.InterventionHistory;
 import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.ProcessAdminService.ExecutionState;
 import org.chancery.engine.ProcessAdminService.Incident;
@@ -164,8 +164,7 @@ public class InterventionView extends AbstractConsoleView implements BeforeEnter
                     new Code(variable.name()),
                     new Code(variable.value().isEmpty() ? "–" : variable.value()),
                     variable.lock()
-                            .<Component>map(
-                                    lock -> Widgets.styled(text(t("intervene.lock." + lock)), "muted"))
+                            .<Component>map(lock -> Widgets.styled(text(t("intervene.lock." + lock)), "muted"))
                             .orElse(Widgets.styled(edit, "link")));
         }
         return rows;

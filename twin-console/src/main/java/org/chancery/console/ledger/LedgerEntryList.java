@@ -1,6 +1,5 @@
 package org.chancery.console.ledger;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
@@ -18,6 +17,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ShardUrls;
+import org.chancery.console.shell.Widgets;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import tools.jackson.core.JacksonException;

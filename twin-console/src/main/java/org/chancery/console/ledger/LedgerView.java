@@ -1,6 +1,5 @@
 package org.chancery.console.ledger;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -27,6 +26,7 @@ import org.chancery.console.shell.ShardSelector;
 import org.chancery.console.shell.ShardUrls;
 import org.chancery.console.shell.TermNameResolver;
 import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ModelService;
@@ -130,7 +130,14 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
     }
 
     private DataTable voterTable(LedgerStatus ledgerStatus) {
-        DataTable rows = DataTable.translated("ledger.voters", "ledger.voter", "ledger.role", "ledger.kind", "ledger.height", "ledger.root", "ledger.address");
+        DataTable rows = DataTable.translated(
+                "ledger.voters",
+                "ledger.voter",
+                "ledger.role",
+                "ledger.kind",
+                "ledger.height",
+                "ledger.root",
+                "ledger.address");
         for (LedgerStatus.Peer peer : ledgerStatus.peers()) {
             Span role = text(t("peer." + peer.role()));
             role.addClassNames("tag", "peer-" + peer.role().name().toLowerCase(Locale.ROOT));

@@ -46,8 +46,10 @@ class LedgerWitnessList extends Div {
         }
         all.stream()
                 .filter(witness -> witness.splitViews() > 0)
-                .forEach(witness -> add(MessageBanner.problem(t("ledger.split.title"), t("ledger.split", witness.name()))));
-        DataTable rows = DataTable.translated("ledger.witnesses", "ledger.witness", "ledger.cosigned", "ledger.cosigned.at", "ledger.conformance");
+                .forEach(witness ->
+                        add(MessageBanner.problem(t("ledger.split.title"), t("ledger.split", witness.name()))));
+        DataTable rows = DataTable.translated(
+                "ledger.witnesses", "ledger.witness", "ledger.cosigned", "ledger.cosigned.at", "ledger.conformance");
         for (WitnessStatus witness : all) {
             Optional<ConformanceStatement> conformance = statements.stream()
                     .filter(statement -> statement.witness().startsWith(witness.name() + "/"))

@@ -1,6 +1,5 @@
 package org.chancery.console.migration;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ProcessAdminService.Mapping;
 import org.chancery.engine.ProcessAdminService.Request;
 
@@ -26,7 +26,12 @@ class MigrationMappingTable extends Div {
         this.context = context;
         this.request = request;
         this.to = to;
-        DataTable rows = DataTable.translated("migration.step.mapping", "migration.current-step", "migration.cases", "migration.becomes", "migration.check");
+        DataTable rows = DataTable.translated(
+                "migration.step.mapping",
+                "migration.current-step",
+                "migration.cases",
+                "migration.becomes",
+                "migration.check");
         for (Mapping mapping : mappings) {
             String name = context.elementName(from, mapping.element(), getLocale());
             rows.addRow(
@@ -36,9 +41,10 @@ class MigrationMappingTable extends Div {
                             ? new Span(mapping.target().map(this::targetName).orElse("–"))
                             : targetSelect(mapping, name),
                     mapping.obstacle()
-                            .map(code -> Widgets.styled(new Span(context.errorMessage(code, from, mapping.element(), getLocale())), "blocks"))
-                            .orElseGet(() ->
-                                    Widgets.span("fits", getTranslation("migration.fits"))));
+                            .map(code -> Widgets.styled(
+                                    new Span(context.errorMessage(code, from, mapping.element(), getLocale())),
+                                    "blocks"))
+                            .orElseGet(() -> Widgets.span("fits", getTranslation("migration.fits"))));
         }
         add(rows);
     }

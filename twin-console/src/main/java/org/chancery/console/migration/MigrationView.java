@@ -1,7 +1,5 @@
 package org.chancery.console.migration;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -26,7 +24,9 @@ import org.chancery.console.batches.BatchLauncher;
 import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ProcessAdminService.Mapping;
 import org.chancery.engine.ProcessAdminService.Request;
@@ -140,8 +140,11 @@ public class MigrationView extends AbstractConsoleView implements BeforeEnterObs
                         : new MigrationMappingTable(context, request, from, to, mappings));
         preview.add(
                 blocked.isEmpty()
-                        ? new ActionButton(t("migration.preview"), () -> new BatchLauncher(context, formArea)
-                                                .open(request, request.subject(), from)).primary()
+                        ? new ActionButton(
+                                        t("migration.preview"),
+                                        () -> new BatchLauncher(context, formArea)
+                                                .open(request, request.subject(), from))
+                                .primary()
                         : MessageBanner.problem(t("migration.blocked"), t("migration.blocked.text", blocked.size())));
     }
 

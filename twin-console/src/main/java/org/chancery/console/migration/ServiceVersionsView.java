@@ -1,6 +1,5 @@
 package org.chancery.console.migration;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -23,6 +22,7 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.ProcessAdminService.Service;
 import org.chancery.engine.ProcessAdminService.Version;
@@ -80,12 +80,12 @@ public class ServiceVersionsView extends AbstractConsoleView implements BeforeEn
         String title = t(service.suspended() ? "versions.reopen" : "versions.close");
         Div applicationStatus = new Div(
                 Widgets.styled(text(t(service.suspended() ? "versions.closed" : "versions.taking")), "tag"),
-                Widgets.styled(new NativeButton(title, click -> openServiceSuspensionForm(service, name, title)), "link"));
+                Widgets.styled(
+                        new NativeButton(title, click -> openServiceSuspensionForm(service, name, title)), "link"));
         // a process started by another process takes no applications
         applicationStatus.setVisible(context.engine().models().services().stream()
                 .anyMatch(offered -> offered.key().equals(service.key())));
-        Section section =
-                new Section(new H2(name), Widgets.styled(applicationStatus, "links", "acts"), rows);
+        Section section = new Section(new H2(name), Widgets.styled(applicationStatus, "links", "acts"), rows);
         section.getElement().setAttribute("data-service", service.key());
         return section;
     }
@@ -113,8 +113,12 @@ public class ServiceVersionsView extends AbstractConsoleView implements BeforeEn
 
     private NativeButton suspensionButton(Service service, Version version, boolean suspend) {
         Request request = Request.suspension(service.key(), version.number(), suspend);
-        return Widgets.styled(new NativeButton(t(suspend ? "versions.suspend" : "versions.resume"), click -> new BatchLauncher(context, formArea)
-                                .open(request, service.key(), version.definitionId())), "link");
+        return Widgets.styled(
+                new NativeButton(
+                        t(suspend ? "versions.suspend" : "versions.resume"),
+                        click -> new BatchLauncher(context, formArea)
+                                .open(request, service.key(), version.definitionId())),
+                "link");
     }
 
     private void openServiceSuspensionForm(Service service, String name, String title) {

@@ -1,6 +1,5 @@
 package org.chancery.console.modeldiff;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
@@ -10,6 +9,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ModelDiffService.Change;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;

@@ -1,6 +1,5 @@
 package org.chancery.console.modeldiff;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
@@ -11,6 +10,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ModelDiffService.Change;
 
 /** Lists changes with their severity in the given order, or states that there are none. */

@@ -1,6 +1,5 @@
 package org.chancery.console.modeldiff;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Nav;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ModelDiffService.Change;
 import org.chancery.engine.ModelDiffService.Severity;
 import org.chancery.engine.ModelRevisionRef;

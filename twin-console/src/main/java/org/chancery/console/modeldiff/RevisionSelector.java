@@ -1,7 +1,5 @@
 package org.chancery.console.modeldiff;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
@@ -12,8 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.HtmlSelect;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ModelRevisionRef;
 
 /** Selects the revisions to compare and offers a link for sharing the comparison. */
@@ -43,7 +43,10 @@ class RevisionSelector extends Div {
         if (bothSelectable) {
             add(labelled("compare-after", "changes.after", afterSelect));
         }
-        NativeButton compare = new ActionButton("compare", getTranslation("changes.compare"), () -> getUI().ifPresent(ui -> ConsoleNavigator.navigate(url.apply(
+        NativeButton compare = new ActionButton(
+                "compare",
+                getTranslation("changes.compare"),
+                () -> getUI().ifPresent(ui -> ConsoleNavigator.navigate(url.apply(
                         ModelRevisionRef.parse(beforeSelect.value()), RevisionLookup.parse(afterSelect.value())))));
         add(compare, shareControls(RevisionLookup.compareUrl(before, after)));
     }

@@ -1,7 +1,5 @@
 package org.chancery.console.modeldiff;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -14,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.chancery.console.diagram.BpmnViewer;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ModelDiffService.Change;
 
 /** Shows both revisions of one changed file with the differences highlighted. {@code changes.js} synchronises them. */

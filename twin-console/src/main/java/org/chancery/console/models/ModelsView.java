@@ -1,6 +1,5 @@
 package org.chancery.console.models;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -26,6 +25,7 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ModelService;
@@ -84,7 +84,15 @@ public class ModelsView extends AbstractConsoleView implements BeforeEnterObserv
             versions.add(new Paragraph(t("models.none")));
             return;
         }
-        DataTable rows = DataTable.translated("models.versions", "models.process", "models.version", "models.state", "models.deployed", "models.by", "models.hash", "documentation.column");
+        DataTable rows = DataTable.translated(
+                "models.versions",
+                "models.process",
+                "models.version",
+                "models.state",
+                "models.deployed",
+                "models.by",
+                "models.hash",
+                "documentation.column");
         Set<String> newest = new HashSet<>();
         for (ModelService.Version version : all) {
             rows.addRow(

@@ -1,10 +1,10 @@
 package org.chancery.console.nodes;
 
-import org.chancery.ledger.Sha256;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.function.BiFunction;
 import org.chancery.ledger.NodeRole;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.TextSanitizer;
 
 /** Describes a line of a {@link org.chancery.ledger.MembershipChange}: its effect and the values to verify. */

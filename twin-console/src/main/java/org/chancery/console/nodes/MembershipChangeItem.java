@@ -1,13 +1,13 @@
 package org.chancery.console.nodes;
 
-import org.chancery.console.shell.ActionButton;
-import org.chancery.console.shell.ApprovalBar;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.UnorderedList;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.ApprovalBar;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor;

@@ -1,6 +1,5 @@
 package org.chancery.console.nodes;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -23,6 +22,7 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ClusterNodeService;
 import org.chancery.engine.Engine;
@@ -122,7 +122,8 @@ public class NodesView extends AbstractConsoleView {
     private DataTable nodeTable(List<ClusterMembership.Node> nodes) {
         Map<String, Peer> peers =
                 engine.ledger().status().peers().stream().collect(Collectors.toMap(Peer::id, Function.identity()));
-        DataTable rows = DataTable.translated("nodes.title", "ledger.voter", "ledger.role", "ledger.height", "ledger.address", "nodes.certificate");
+        DataTable rows = DataTable.translated(
+                "nodes.title", "ledger.voter", "ledger.role", "ledger.height", "ledger.address", "nodes.certificate");
         for (ClusterMembership.Node node : nodes) {
             Optional<Peer> peer = Optional.ofNullable(peers.get(node.id()));
             Code fingerprint = new Code(node.fingerprint().substring(0, 16) + "…");

@@ -1,7 +1,5 @@
 package org.chancery.console.notifications;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
@@ -10,9 +8,11 @@ import com.vaadin.flow.component.html.Section;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.NotificationService.Contact;
@@ -67,7 +67,9 @@ class NotificationContactForm extends Section {
                 getTranslation("contact.code"),
                 getTranslation("contact.code.hint", pending.address(), NotificationService.CODE_VALIDITY.toMinutes()));
         code.inputElement().setAttribute("inputmode", "numeric").setAttribute("autocomplete", "one-time-code");
-        ActionButton confirm = new ActionButton(getTranslation("contact.confirm"), () -> execute(
+        ActionButton confirm = new ActionButton(
+                getTranslation("contact.confirm"),
+                () -> execute(
                         "contact.saved",
                         () -> notifications.confirmContact(CurrentUser.actor(), channel, code.value())));
         confirm.primary();

@@ -1,6 +1,5 @@
 package org.chancery.console.observability;
 
-import org.chancery.engine.DaemonThreads;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -10,6 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.ledger.LedgerException;

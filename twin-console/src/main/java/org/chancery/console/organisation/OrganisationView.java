@@ -1,6 +1,5 @@
 package org.chancery.console.organisation;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -27,6 +26,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.OrganisationService.Department;
 import org.chancery.engine.OrganisationService.Member;
@@ -66,7 +66,8 @@ public class OrganisationView extends AbstractConsoleView implements BeforeEnter
 
     private void show() {
         body.removeAll();
-        context.errors().reportIn(feedback, () -> show(context.organisationService().chart(CurrentUser.actor())));
+        context.errors()
+                .reportIn(feedback, () -> show(context.organisationService().chart(CurrentUser.actor())));
     }
 
     private void show(OrgChart chart) {
@@ -207,8 +208,7 @@ public class OrganisationView extends AbstractConsoleView implements BeforeEnter
 
     private void onSaved(String message) {
         show();
-        feedback.add(OrganisationEditForm.withFocus(
-                MessageBanner.done(message, t("duties.recorded"))));
+        feedback.add(OrganisationEditForm.withFocus(MessageBanner.done(message, t("duties.recorded"))));
     }
 
     private static Component groups(Set<String> groups) {

@@ -1,6 +1,5 @@
 package org.chancery.console.organisation;
 
-import org.chancery.engine.DaemonThreads;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -9,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.engine.Actor;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

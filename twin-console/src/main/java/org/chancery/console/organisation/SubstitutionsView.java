@@ -1,6 +1,5 @@
 package org.chancery.console.organisation;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -22,6 +21,7 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.OrganisationService.Substitution;
@@ -54,10 +54,13 @@ public class SubstitutionsView extends AbstractConsoleView {
 
     private void refresh() {
         body.removeAll();
-        context.errors().reportIn(feedback, () -> body.add(
-                    table(context.organisationService().substitutions(CurrentUser.actor())),
-                    new H2(t("duties.cover")),
-                    form()));
+        context.errors()
+                .reportIn(
+                        feedback,
+                        () -> body.add(
+                                table(context.organisationService().substitutions(CurrentUser.actor())),
+                                new H2(t("duties.cover")),
+                                form()));
     }
 
     private Component form() {
@@ -140,8 +143,7 @@ public class SubstitutionsView extends AbstractConsoleView {
 
     private void onSaved(String message) {
         refresh();
-        feedback.add(OrganisationEditForm.withFocus(
-                MessageBanner.done(message, t("duties.recorded"))));
+        feedback.add(OrganisationEditForm.withFocus(MessageBanner.done(message, t("duties.recorded"))));
     }
 
     private String name(String personId) {

@@ -28,7 +28,9 @@ class TaskHandoverPanel extends Div {
             add(MessageBanner.note(getTranslation("duties.barred"), getTranslation("duties.barred.text")));
         } else {
             handling.onBehalfOf()
-                    .ifPresent(absent -> add(MessageBanner.note(getTranslation("duties.standing-in", name(absent)), getTranslation("duties.standing-in.text"))));
+                    .ifPresent(absent -> add(MessageBanner.note(
+                            getTranslation("duties.standing-in", name(absent)),
+                            getTranslation("duties.standing-in.text"))));
         }
         if (handling.canDelegate() || handling.canAssign()) {
             add(handoverForm(
@@ -54,7 +56,8 @@ class TaskHandoverPanel extends Div {
             } else {
                 context.organisationService().assign(CurrentUser.actor(), taskId, to.value());
             }
-            onHandedOver.accept(MessageBanner.done(getTranslation(actionKey + ".done", name(to.value())), getTranslation("duties.handed.text")));
+            onHandedOver.accept(MessageBanner.done(
+                    getTranslation(actionKey + ".done", name(to.value())), getTranslation("duties.handed.text")));
         });
         return new NativeDetails(getTranslation(actionKey), form);
     }

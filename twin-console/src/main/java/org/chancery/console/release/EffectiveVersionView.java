@@ -1,7 +1,5 @@
 package org.chancery.console.release;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -25,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.HtmlSelect;
@@ -32,6 +31,7 @@ import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.QueryTimeParser;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
@@ -93,8 +93,7 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
         try {
             content.add(instant.flatMap(when -> context.workbench().releases().proveActiveVersion(service, when))
                     .map(proof -> proofSection(proof, instant.orElseThrow()))
-                    .orElseGet(() ->
-                            MessageBanner.note(t("in-force.none"), t("in-force.none.text"))));
+                    .orElseGet(() -> MessageBanner.note(t("in-force.none"), t("in-force.none.text"))));
         } catch (EngineException error) {
             content.add(context.errors().banner(error, getLocale()));
         }
@@ -114,7 +113,8 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
         LabelledField day = LabelledField.textInput("in-force-day", t("enact.day"), "");
         day.inputElement().setAttribute("type", "date");
         shown.map(LocalDate::toString).ifPresent(day::setValue);
-        ActionButton submit = new ActionButton("in-force-ask", t("in-force.ask"), () -> ConsoleNavigator.navigate(url(choice.value(), day.value())));
+        ActionButton submit = new ActionButton(
+                "in-force-ask", t("in-force.ask"), () -> ConsoleNavigator.navigate(url(choice.value(), day.value())));
         submit.primary();
         return Widgets.box("in-force-question", serviceField, day, submit);
     }
@@ -148,8 +148,7 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
                                         .getQueryString(),
                         "",
                         t("in-force.download")),
-                Widgets.downloadLink(
-                        "api/services/" + key + "/in-force?at=" + at, key + ".json", t("in-force.json")));
+                Widgets.downloadLink("api/services/" + key + "/in-force?at=" + at, key + ".json", t("in-force.json")));
         downloads.addClassName("in-force-downloads");
         Section section = new Section(
                 new H2(t(
@@ -164,7 +163,8 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
     }
 
     private DataTable periodTable(String service) {
-        DataTable rows = DataTable.translated("models.versions", "models.version", "in-force.from", "in-force.until", "enact.ground");
+        DataTable rows = DataTable.translated(
+                "models.versions", "models.version", "in-force.from", "in-force.until", "enact.ground");
         for (Period period : context.workbench().releases().periods(service)) {
             rows.addRow(
                     new Anchor(

@@ -1,14 +1,14 @@
 package org.chancery.console.release;
 
-import org.chancery.console.shell.ActionButton;
-import java.util.function.Consumer;
-import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
+import java.util.function.Consumer;
 import org.chancery.console.checks.CheckResultList;
 import org.chancery.console.scenarios.ScenarioSummaryPanel;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.EngineException;
@@ -31,7 +31,8 @@ class EvidenceDetailsPanel extends Div {
     EvidenceDetailsPanel(WorkbenchContext context, DraftSession draft) {
         this.context = context;
         this.draft = draft;
-        loadButton = new ActionButton("enactment-second-look", getTranslation("enact.second-look"), () -> load(UI.getCurrent()));
+        loadButton = new ActionButton(
+                "enactment-second-look", getTranslation("enact.second-look"), () -> load(UI.getCurrent()));
         results.getElement().setAttribute("aria-live", "polite");
         add(new Paragraph(loadButton), results);
     }
@@ -41,7 +42,8 @@ class EvidenceDetailsPanel extends Div {
         results.removeAll();
         results.add(new Paragraph(getTranslation("enact.second-look.waiting")));
         ModelFiles files = draft.files();
-        Consumer<EngineException> onError = error -> results.add(context.errors().banner(error, getLocale()));
+        Consumer<EngineException> onError =
+                error -> results.add(context.errors().banner(error, getLocale()));
         new BackgroundTask<>("checks", () -> runChecks(files), Runnable::run, onError).start(ui, render -> {
             loadButton.setEnabled(true);
             results.removeAll();

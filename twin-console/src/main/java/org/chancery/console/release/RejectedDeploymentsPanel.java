@@ -1,12 +1,12 @@
 package org.chancery.console.release;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
@@ -24,7 +24,8 @@ class RejectedDeploymentsPanel extends Section {
             return;
         }
         ReleaseFormatter formatter = new ReleaseFormatter(context, getLocale());
-        DataTable rows = DataTable.translated("attempts.title", "enact.when", "enact.who", "attempts.way", "enact.receipt");
+        DataTable rows =
+                DataTable.translated("attempts.title", "enact.when", "enact.who", "attempts.way", "enact.receipt");
         for (DeniedAttempt attempt : attempts) {
             rows.addRow(
                             new Span(context.time().dateTimeWithSeconds(attempt.at(), getLocale())),

@@ -1,6 +1,5 @@
 package org.chancery.console.release;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
@@ -125,7 +125,8 @@ public class ReleaseApprovalView extends AbstractDraftView {
 
     private DataTable historyTable() {
         ReleaseFormatter formatter = new ReleaseFormatter(context, getLocale());
-        DataTable rows = DataTable.translated("enact.history", "enact.when", "enact.what", "enact.who", "enact.revision", "enact.receipt");
+        DataTable rows = DataTable.translated(
+                "enact.history", "enact.when", "enact.what", "enact.who", "enact.revision", "enact.receipt");
         for (Release release : viewState.releases()) {
             for (Step step : release.steps().reversed()) {
                 Div what = new Div(text(t("enact.step." + step.state())));

@@ -1,11 +1,11 @@
 package org.chancery.console.release;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.ModelDiffService.Severity;

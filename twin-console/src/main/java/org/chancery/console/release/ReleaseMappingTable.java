@@ -1,6 +1,5 @@
 package org.chancery.console.release;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.HtmlSelect;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.EngineException;
@@ -85,7 +85,12 @@ class ReleaseMappingTable extends Div {
     }
 
     private DataTable table(List<Mapping> mappings) {
-        DataTable rows = DataTable.translated("enact.mapping", "migration.current-step", "enact.mapping.cases", "migration.becomes", "migration.check");
+        DataTable rows = DataTable.translated(
+                "enact.mapping",
+                "migration.current-step",
+                "enact.mapping.cases",
+                "migration.becomes",
+                "migration.check");
         mappings.forEach(mapping -> rows.addRow(
                 new Span(name(before, mapping.element())),
                 new Span(getTranslation("batch.number", mapping.cases())),

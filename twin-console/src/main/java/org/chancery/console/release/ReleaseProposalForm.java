@@ -1,8 +1,5 @@
 package org.chancery.console.release;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
-import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -21,8 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
@@ -94,8 +94,10 @@ class ReleaseProposalForm extends Div {
         if (draft.draft().base().isPresent()) {
             terms.add(rule, ruleHint, cutOver);
         }
-        Div columns = Widgets.box("enactment-columns", terms, new Section(new H2(getTranslation("enact.attached.coming")), evidenceArea));
-        Div actions = Widgets.box("enactment-acts", new Paragraph(submit), Widgets.muted(getTranslation("enact.propose.hint")));
+        Div columns = Widgets.box(
+                "enactment-columns", terms, new Section(new H2(getTranslation("enact.attached.coming")), evidenceArea));
+        Div actions = Widgets.box(
+                "enactment-acts", new Paragraph(submit), Widgets.muted(getTranslation("enact.propose.hint")));
         add(columns, mapping, actions);
         updateVisibility();
         startCollecting(UI.getCurrent());
@@ -142,8 +144,8 @@ class ReleaseProposalForm extends Div {
     }
 
     private Runnable collectEvidence() {
-        Evidence collected = context.workbench()
-                .collectEvidence(draft.actor(), draft.draft().latestRevision());
+        Evidence collected =
+                context.workbench().collectEvidence(draft.actor(), draft.draft().latestRevision());
         List<Blocker> obstacles = context.workbench().releases().proposalBlockers(draft.actor(), collected);
         return () -> show(collected, obstacles);
     }
@@ -153,15 +155,13 @@ class ReleaseProposalForm extends Div {
         evidenceArea.add(context.errors().banner(error, getLocale()), retry);
     }
 
-
     private void show(Evidence collected, List<Blocker> obstacles) {
         evidence = collected;
         if (!obstacles.isEmpty()) {
             ReleaseFormatter formatter = new ReleaseFormatter(context, getLocale());
             UnorderedList list = new UnorderedList();
             obstacles.forEach(obstacle -> list.add(new ListItem(formatter.obstacle(obstacle))));
-            MessageBanner missing =
-                    MessageBanner.problem(getTranslation("enact.missing"), "", list);
+            MessageBanner missing = MessageBanner.problem(getTranslation("enact.missing"), "", list);
             missing.setId("enactment-obstacles");
             evidenceArea.add(missing);
         }

@@ -1,7 +1,5 @@
 package org.chancery.console.release;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -20,9 +18,11 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.chancery.console.backtest.BacktestSummaryPanel;
 import org.chancery.console.modeldiff.ModelChangeList;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.ReleaseFormatter;
@@ -201,7 +201,10 @@ class ReleaseProposalPanel extends Div {
                 getTranslation("enact.reason.hint"),
                 "",
                 typed -> {});
-        NativeButton button = new ActionButton(id, text, () -> new FieldErrorPresenter(context, Map.of("ground", reason))
+        NativeButton button = new ActionButton(
+                id,
+                text,
+                () -> new FieldErrorPresenter(context, Map.of("ground", reason))
                         .run(() -> executor.accept(() -> action.accept(reason.value()))));
         return new Div(reason, button);
     }

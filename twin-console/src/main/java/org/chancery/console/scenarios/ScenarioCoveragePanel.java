@@ -1,6 +1,5 @@
 package org.chancery.console.scenarios;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Code;
@@ -21,6 +20,7 @@ import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.diagram.DecisionTableViewer;
 import org.chancery.console.diagram.DecisionTableViewer.Tone;
 import org.chancery.console.shell.HtmlSelect;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.DecisionModel;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService;
@@ -50,7 +50,11 @@ final class ScenarioCoveragePanel extends Section {
         NativeLabel label = new NativeLabel(getTranslation("scenarios.coverage.of"));
         label.setFor(select);
         Paragraph legend = Widgets.muted(getTranslation("scenarios.coverage.legend"));
-        add(new H2(getTranslation("scenarios.coverage")), Widgets.box("scenario-actions", label, select), legend, models);
+        add(
+                new H2(getTranslation("scenarios.coverage")),
+                Widgets.box("scenario-actions", label, select),
+                legend,
+                models);
         show("");
     }
 

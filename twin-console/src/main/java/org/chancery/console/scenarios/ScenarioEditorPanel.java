@@ -1,6 +1,5 @@
 package org.chancery.console.scenarios;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.ScenarioService;

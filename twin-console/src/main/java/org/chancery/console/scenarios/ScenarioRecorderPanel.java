@@ -1,8 +1,5 @@
 package org.chancery.console.scenarios;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
-import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlComponent;
 import com.vaadin.flow.component.html.Anchor;
@@ -24,9 +21,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.form.FormPanel;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
@@ -86,13 +86,19 @@ final class ScenarioRecorderPanel extends Section {
         nameField.setValue(name);
         script.setId("record-text");
         script.getElement().setAttribute("tabindex", "0");
-        Div clock = Widgets.box("scenario-actions", until, new ActionButton("record-wait", getTranslation("scenarios.record.wait"), this::waitUntilEnteredTime));
+        Div clock = Widgets.box(
+                "scenario-actions",
+                until,
+                new ActionButton("record-wait", getTranslation("scenarios.record.wait"), this::waitUntilEnteredTime));
         ActionButton saveButton = new ActionButton(
                 "record-save",
                 getTranslation("scenarios.record.save"),
                 () -> onSave.accept(nameField.value(), currentState().text()));
-        Div side =
-                new Div(new H3(getTranslation("scenarios.record.clock")), details, clock, Widgets.box("scenario-actions", toTimer));
+        Div side = new Div(
+                new H3(getTranslation("scenarios.record.clock")),
+                details,
+                clock,
+                Widgets.box("scenario-actions", toTimer));
         side.add(
                 new H3(getTranslation("scenarios.record.text")),
                 script,
@@ -172,8 +178,7 @@ final class ScenarioRecorderPanel extends Section {
                     .atZone(context.time().zone())
                     .toInstant());
         } catch (DateTimeParseException incomplete) {
-            showMessage(
-                    MessageBanner.problem(getTranslation("scenarios.record.no-moment"), ""));
+            showMessage(MessageBanner.problem(getTranslation("scenarios.record.no-moment"), ""));
             feedback.getElement().executeJs("this.focus()");
         }
     }

@@ -1,6 +1,5 @@
 package org.chancery.console.scenarios;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -9,6 +8,7 @@ import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService.Coverage;
 import org.chancery.engine.ScenarioService.Part;

@@ -1,8 +1,5 @@
 package org.chancery.console.scenarios;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
-import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlComponent;
 import com.vaadin.flow.component.UI;
@@ -18,9 +15,12 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
@@ -79,9 +79,13 @@ public class ScenariosView extends AbstractDraftView {
         if (draft.canEdit()) {
             top.add(new ActionButton("record", t("scenarios.record"), () -> navigate("record", "1")));
             LabelledField name = LabelledField.textInput("scenario-name", t("scenarios.add.name"), "");
-            side.add(Widgets.box("scenario-actions", name, new ActionButton("scenario-add", t("scenarios.add"), () -> createScenario(name.value()))));
+            side.add(Widgets.box(
+                    "scenario-actions",
+                    name,
+                    new ActionButton("scenario-add", t("scenarios.add"), () -> createScenario(name.value()))));
         }
-        Div columns = Widgets.box("scenario-columns", side, text.<Component>map(editor -> editor).orElseGet(this::emptyState));
+        Div columns = Widgets.box(
+                "scenario-columns", side, text.<Component>map(editor -> editor).orElseGet(this::emptyState));
         shown = null;
         showResults();
         return new Div(testDataWarning(), top, progress, summary, columns, coverage);
@@ -89,10 +93,14 @@ public class ScenariosView extends AbstractDraftView {
 
     /** Warms up while the user reads the page. Errors are reported when a scenario is run. */
     private void prepare(Actor actor, ModelFiles files) {
-        BackgroundTask.run("scenarios", () -> {
+        BackgroundTask.run(
+                "scenarios",
+                () -> {
                     context.workbench().scenarios().prepare(actor, files);
                     return files;
-                }, ready -> {}, error -> {});
+                },
+                ready -> {},
+                error -> {});
     }
 
     private Set<String> scenarioFiles() {
@@ -163,7 +171,8 @@ public class ScenariosView extends AbstractDraftView {
     private void remove(String file) {
         if (save(Map.of(), Set.of(file))) {
             navigate();
-            showMessage(MessageBanner.done(t("scenarios.removed", ScenarioSummaryPanel.name(file)), t("scenarios.removed.back")));
+            showMessage(MessageBanner.done(
+                    t("scenarios.removed", ScenarioSummaryPanel.name(file)), t("scenarios.removed.back")));
         }
     }
 
@@ -214,11 +223,17 @@ public class ScenariosView extends AbstractDraftView {
         bar.getElement().setAttribute("aria-hidden", "true");
         Span label = new Span(t("scenarios.preparing"));
         setRunning(true);
-        progress.add(Widgets.box("scenario-actions", bar, label, new ActionButton("run-stop", t("scenarios.stop"), () -> keepRunning.set(false))));
+        progress.add(Widgets.box(
+                "scenario-actions",
+                bar,
+                label,
+                new ActionButton("run-stop", t("scenarios.stop"), () -> keepRunning.set(false))));
         results.remove(selected);
         showStates();
         AtomicInteger completed = new AtomicInteger();
-        BackgroundTask.run("scenarios", () -> context.workbench().scenarios().run(actor, files, selected, (result, left) -> {
+        BackgroundTask.run(
+                "scenarios",
+                () -> context.workbench().scenarios().run(actor, files, selected, (result, left) -> {
                     int done = completed.incrementAndGet();
                     return BackgroundTask.access(ui, () -> {
                                 bar.getElement()
@@ -229,11 +244,13 @@ public class ScenariosView extends AbstractDraftView {
                                 showStates();
                             })
                             && keepRunning.get();
-                }), report -> {
+                }),
+                report -> {
                     setRunning(false);
                     results.add(files, report);
                     showResults();
-                }, error -> {
+                },
+                error -> {
                     setRunning(false);
                     showMessage(context.errors().banner(error, getLocale()));
                 });

@@ -1,7 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -14,9 +12,11 @@ import com.vaadin.flow.server.VaadinSession;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.security.LoginSessionRegistry.ActiveLogin;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.LoginService.Outcome;
 
 /** Lists the user's sessions and lets the user end all but the current one. */
@@ -45,7 +45,13 @@ class ActiveSessionsPanel extends Section {
 
     private void refresh() {
         list.removeAll();
-        DataTable rows = DataTable.translated("sessions.title", "sessions.began", "sessions.active", "logins.way", "logins.network", "sessions.which");
+        DataTable rows = DataTable.translated(
+                "sessions.title",
+                "sessions.began",
+                "sessions.active",
+                "logins.way",
+                "logins.network",
+                "sessions.which");
         List<ActiveLogin> all = registry.findByUser(person);
         for (ActiveLogin session : all) {
             rows.addRow(
@@ -83,7 +89,8 @@ class ActiveSessionsPanel extends Section {
         others.forEach(session -> registry.end(session, Outcome.ENDED));
         refresh();
         feedback.removeAll();
-        feedback.add(MessageBanner.done(getTranslation("sessions.ended", others.size()), getTranslation("sessions.ended.text")));
+        feedback.add(MessageBanner.done(
+                getTranslation("sessions.ended", others.size()), getTranslation("sessions.ended.text")));
         feedback.getElement().callJsFunction("focus"); // the focused button was removed
     }
 }

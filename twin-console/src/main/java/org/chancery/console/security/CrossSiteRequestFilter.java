@@ -1,6 +1,5 @@
 package org.chancery.console.security;
 
-import java.util.List;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -8,6 +7,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.chancery.console.shell.MessageBundles;
@@ -34,10 +34,10 @@ final class CrossSiteRequestFilter extends OncePerRequestFilter {
     private static final Pattern PUBLIC = Pattern.compile("/api/(ledger/status|receipts/[^/]+(/later)?)");
 
     private final MessageBundles texts;
-private final List<FeatureApi> apis;
+    private final List<FeatureApi> apis;
 
     CrossSiteRequestFilter(MessageBundles texts, List<FeatureApi> apis) {
-this.apis = apis;
+        this.apis = apis;
         this.texts = texts;
     }
 
@@ -85,9 +85,7 @@ this.apis = apis;
         String contentType = request.getContentType();
         boolean needsType = WRITE_METHODS.contains(request.getMethod())
                 || ("DELETE".equals(request.getMethod()) && contentType != null);
-        if (!needsType
-                
-                || contentType == null && UNLOCK.matcher(path(request)).matches()) {
+        if (!needsType || contentType == null && UNLOCK.matcher(path(request)).matches()) {
             return true;
         }
         try {

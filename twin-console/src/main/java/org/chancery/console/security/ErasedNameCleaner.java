@@ -1,10 +1,10 @@
 package org.chancery.console.security;
 
-import org.chancery.engine.DaemonThreads;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.chancery.console.account.AccountStore;
+import org.chancery.engine.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

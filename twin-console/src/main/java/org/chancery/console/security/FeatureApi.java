@@ -2,6 +2,7 @@ package org.chancery.console.security;
 
 import java.util.List;
 import org.springframework.http.MediaType;
+
 /**
  * Declares, as a bean, an HTTP API outside {@code /api}. It gets the same Basic authentication, audit and protection
  * against cross-site requests.
@@ -12,7 +13,7 @@ import org.springframework.http.MediaType;
  */
 public record FeatureApi(String root, List<String> publicPaths, List<MediaType> mediaTypes) {
 
-boolean accepts(String path, MediaType type) {
-return (path + "/").startsWith(root + "/") && mediaTypes.stream().anyMatch(known -> known.includes(type));
-}
+    boolean accepts(String path, MediaType type) {
+        return (path + "/").startsWith(root + "/") && mediaTypes.stream().anyMatch(known -> known.includes(type));
+    }
 }

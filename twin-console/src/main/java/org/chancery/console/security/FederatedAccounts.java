@@ -1,6 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.ledger.Sha256;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.chancery.console.account.UserAccount;
 import org.chancery.console.security.LoginProperties.Grant;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.LoginService;
+import org.chancery.ledger.Sha256;
 import tools.jackson.databind.json.JsonMapper;
 
 /**

@@ -1,6 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.ledger.Sha256;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +9,7 @@ import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.UserAccount;
 import org.chancery.ledger.GroupCipher;
+import org.chancery.ledger.Sha256;
 
 /**
  * Issues and validates login tickets. A ticket is valid only while the original credentials would still work. It

@@ -1,7 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -24,11 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.PublicLayout;
 import org.chancery.console.shell.UnsentInputStorage;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
@@ -67,7 +67,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         modules.stream()
                 .flatMap(module -> module.publicLinks().stream())
                 .forEach(link -> add(new Paragraph(new Anchor(link.path(), t(link.key())))));
-        
+
         if (environment.acceptsProfiles(Profiles.of("demo"))) {
             add(demoSection());
         }
@@ -166,7 +166,8 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         section.addClassName("demo");
         Paragraph instructions = new Paragraph(t("login.demo.text") + " ");
         instructions.add(new Code(DemoAccounts.PASSWORD));
-        DataTable rows = DataTable.translated("login.demo.caption", "login.demo.username", "login.demo.person", "login.demo.duty");
+        DataTable rows = DataTable.translated(
+                "login.demo.caption", "login.demo.username", "login.demo.person", "login.demo.duty");
         for (DemoAccounts.DemoUser person : DemoAccounts.ALL) {
             rows.addRow(
                     new Code(person.username()),

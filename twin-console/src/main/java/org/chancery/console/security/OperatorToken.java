@@ -1,6 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.engine.StartupException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
+import org.chancery.engine.StartupException;
 
 /** The bearer token with which monitoring tools read a node's metrics and health details. */
 public final class OperatorToken {

@@ -1,7 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
@@ -15,11 +13,13 @@ import java.util.function.Supplier;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.account.UserAccount;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
 import org.chancery.engine.LoginService.Passkey;
@@ -72,7 +72,8 @@ class PasskeyPanel extends Section {
     }
 
     private DataTable table(List<Passkey> registered) {
-        DataTable rows = DataTable.translated("passkeys.title", "passkeys.name", "passkeys.added", "passkeys.used", "sessions.which");
+        DataTable rows = DataTable.translated(
+                "passkeys.title", "passkeys.name", "passkeys.added", "passkeys.used", "sessions.which");
         for (Passkey passkey : registered) {
             NativeButton remove = new ActionButton(getTranslation("passkeys.remove"), () -> remove(passkey));
             remove.setAriaLabel(getTranslation("passkeys.remove.named", passkey.name()));

@@ -1,6 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.ledger.Sha256;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.chancery.engine.LoginService;
 import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.Passkey;
 import org.chancery.engine.LoginService.PasskeyUse;
+import org.chancery.ledger.Sha256;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -1,6 +1,5 @@
 package org.chancery.console.security;
 
-import java.util.stream.Stream;
 import com.vaadin.flow.spring.security.VaadinSecurityConfigurer;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.MessageBundles;
@@ -90,16 +90,24 @@ public class SecurityConfiguration {
     @Bean
     @Order(1)
     SecurityFilterChain machineAccess(
-            HttpSecurity http, MessageBundles texts, FailedLoginRecorder failed, LoginAuditBuffer journal, List<FeatureApi> apis)
+            HttpSecurity http,
+            MessageBundles texts,
+            FailedLoginRecorder failed,
+            LoginAuditBuffer journal,
+            List<FeatureApi> apis)
             throws Exception {
         ApiAuthenticationEntryPoint entryPoint = new ApiAuthenticationEntryPoint(texts);
-        Stream<String> roots = Stream.concat(Stream.of("/engine-rest", "/api"), apis.stream().map(FeatureApi::root));
-return http.securityMatcher(roots.map(root -> root + "/**").toArray(String[]::new))
-.authorizeHttpRequests(rules -> {
-PUBLIC_API_PATHS.forEach(path -> rules.requestMatchers(path).permitAll());
-apis.stream().flatMap(api -> api.publicPaths().stream()).forEach(path -> rules.requestMatchers(HttpMethod.GET, path).permitAll());
-rules.anyRequest().authenticated();
-})
+        Stream<String> roots =
+                Stream.concat(Stream.of("/engine-rest", "/api"), apis.stream().map(FeatureApi::root));
+        return http.securityMatcher(roots.map(root -> root + "/**").toArray(String[]::new))
+                .authorizeHttpRequests(rules -> {
+                    PUBLIC_API_PATHS.forEach(path -> rules.requestMatchers(path).permitAll());
+                    apis.stream()
+                            .flatMap(api -> api.publicPaths().stream())
+                            .forEach(path ->
+                                    rules.requestMatchers(HttpMethod.GET, path).permitAll());
+                    rules.anyRequest().authenticated();
+                })
                 .httpBasic(basic -> basic.authenticationEntryPoint((request, response, reason) -> {
                     failed.record(AuthMethod.PROGRAM, reason, request);
                     entryPoint.commence(request, response, reason);

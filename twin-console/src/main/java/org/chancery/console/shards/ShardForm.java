@@ -1,7 +1,5 @@
 package org.chancery.console.shards;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
@@ -10,9 +8,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardRegistry;
 
@@ -48,7 +48,8 @@ class ShardForm extends Div {
             return;
         }
         NativeButton back = new ActionButton(t("shards.back"), this::backToEditing).plain();
-        Div buttons = Widgets.box("links", new ActionButton(t("shards.confirm"), () -> submit(shardName, jurisdictions)).primary(), back);
+        Div buttons = Widgets.box(
+                "links", new ActionButton(t("shards.confirm"), () -> submit(shardName, jurisdictions)).primary(), back);
         String text = t("shards.sure.text", String.join(t("list.and"), jurisdictions));
         feedback.add(MessageBanner.note(t("shards.sure", shardName), text, buttons));
         fields.setVisible(false);
@@ -67,8 +68,7 @@ class ShardForm extends Div {
             shards.add(CurrentUser.actor(), shardName, jurisdictions);
             name.clear();
             codes.clear();
-            feedback.add(
-                    MessageBanner.done(t("shards.added", shardName), t("shards.added.text")));
+            feedback.add(MessageBanner.done(t("shards.added", shardName), t("shards.added.text")));
         } catch (EngineException error) {
             feedback.add(errors.banner(error, t("shards.not-added"), getLocale()));
         }

@@ -1,6 +1,5 @@
 package org.chancery.console.shards;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -13,6 +12,7 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.ShardUrls;
 import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ShardRegistry;
 
 /** Lists the shards with their jurisdictions, leaders and sizes, with a form for adding one. */
@@ -28,7 +28,8 @@ public class ShardsView extends AbstractConsoleView {
         this.shards = shards;
         addClassName("wide");
         Paragraph lead = Widgets.lead(t("shards.lead"));
-        rows = DataTable.translated("shards.title", "shard.title", "shard.jurisdictions", "peer.LEADER", "shard.state", "ledger.height");
+        rows = DataTable.translated(
+                "shards.title", "shard.title", "shard.jurisdictions", "peer.LEADER", "shard.state", "ledger.height");
         add(new H1(t("shards.title")), lead, rows, new ShardForm(shards, errors));
         refresh();
         live.subscribe(this, this::refresh);

@@ -1,6 +1,7 @@
 package org.chancery.console.shell;
 
 import com.vaadin.flow.component.html.NativeButton;
+
 /** A button that runs an action. */
 public final class ActionButton extends NativeButton {
 

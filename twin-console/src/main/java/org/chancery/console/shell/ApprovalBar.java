@@ -1,9 +1,10 @@
 package org.chancery.console.shell;
 
-import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+
 /** The controls for a proposal that needs a second person. The proposer can only withdraw it. */
 public class ApprovalBar extends Div {
 

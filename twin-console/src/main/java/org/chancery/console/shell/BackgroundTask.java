@@ -1,11 +1,12 @@
 package org.chancery.console.shell;
 
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.UIDetachedException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.engine.DaemonThreads;
-import com.vaadin.flow.component.UI;
 import org.chancery.engine.EngineException;
-import java.util.function.Consumer;
+
 /**
  * Runs slow work in the background and delivers the result to the UI, unless the page has been closed.
  *

@@ -1,8 +1,8 @@
 package org.chancery.console.shell;
 
-import org.chancery.ledger.Sha256;
 import com.vaadin.flow.component.UI;
 import java.util.HexFormat;
+import org.chancery.ledger.Sha256;
 
 /**
  * The large scripts in the committed frontend bundle. The bundle serves a script only to the routes that used it at

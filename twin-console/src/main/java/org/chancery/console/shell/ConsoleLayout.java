@@ -30,7 +30,6 @@ public class ConsoleLayout extends AppLayout {
             Engine engine,
             ShardRegistry shards,
             UiChangeBroadcaster live,
-            
             List<ConsoleModule> modules) {
         this.session = session;
         UserAccount account = CurrentUser.get().account();
@@ -51,7 +50,6 @@ public class ConsoleLayout extends AppLayout {
         KeyboardShortcutsDialog help = new KeyboardShortcutsDialog();
         addToNavbar(help); // not in the drawer, which would hide it when closed
         NavigationMenu navigation = new NavigationMenu(account.roles(), modules)
-                
                 .withBadge(
                         "mentions",
                         () -> new UnreadCountBadge(engine.documents()::unreadMentions, "papers.mentions.unread", live));

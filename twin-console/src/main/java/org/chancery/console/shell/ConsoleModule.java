@@ -1,11 +1,11 @@
 package org.chancery.console.shell;
 
-import org.chancery.engine.Actor;
-import java.util.Map;
-import java.util.Optional;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HasElement;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 
 /**
@@ -19,26 +19,25 @@ public interface ConsoleModule {
         return List.of();
     }
 
-/** Returns the paths of start pages, which replace the console's own for these roles. */
-default Map<Actor.Role, String> homePages() {
-return Map.of();
-}
+    /** Returns the paths of start pages, which replace the console's own for these roles. */
+    default Map<Actor.Role, String> homePages() {
+        return Map.of();
+    }
 
-/** Creates the badge of the menu item with this path, if it has one. */
-default Optional<Component> navigationBadge(String path) {
-return Optional.empty();
-}
+    /** Creates the badge of the menu item with this path, if it has one. */
+    default Optional<Component> navigationBadge(String path) {
+        return Optional.empty();
+    }
 
-/** Creates the components that this user sees in the header of every page. */
-default List<Component> headerItems(Actor user) {
-return List.of();
-}
+    /** Creates the components that this user sees in the header of every page. */
+    default List<Component> headerItems(Actor user) {
+        return List.of();
+    }
 
-/** Returns the names of files in {@code META-INF/resources/console}, which load after the console's own. */
-default List<String> stylesheets() {
-return List.of();
-}
-
+    /** Returns the names of files in {@code META-INF/resources/console}, which load after the console's own. */
+    default List<String> stylesheets() {
+        return List.of();
+    }
 
     /** Returns the links to public pages that the sign-in page shows. */
     default List<PublicLink> publicLinks() {
@@ -68,9 +67,9 @@ return List.of();
          */
         void show(CaseService.Summary summary, boolean current);
 
-/** Returns whether the panel follows the diagram instead of preceding it. */
-default boolean isBelowDiagram() {
-return false;
-}
+        /** Returns whether the panel follows the diagram instead of preceding it. */
+        default boolean isBelowDiagram() {
+            return false;
+        }
     }
 }

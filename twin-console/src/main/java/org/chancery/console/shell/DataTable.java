@@ -1,9 +1,7 @@
 package org.chancery.console.shell;
 
-import java.util.stream.Stream;
-import com.vaadin.flow.component.UI;
-import java.util.function.UnaryOperator;
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.NativeTableBody;
@@ -11,6 +9,8 @@ import com.vaadin.flow.component.html.NativeTableCell;
 import com.vaadin.flow.component.html.NativeTableHeaderCell;
 import com.vaadin.flow.component.html.NativeTableRow;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** An accessible table that is displayed as a list of labelled values on a phone. */
 public class DataTable extends Div {
@@ -38,9 +38,9 @@ public class DataTable extends Div {
     public static DataTable translated(String captionKey, String... columnKeys) {
         UnaryOperator<String> translate = UI.getCurrent()::getTranslation;
         return new DataTable(
-                translate.apply(captionKey), Stream.of(columnKeys).map(translate).toList());
+                translate.apply(captionKey),
+                Stream.of(columnKeys).map(translate).toList());
     }
-
 
     public NativeTableRow addRow(Component... cells) {
         NativeTableRow row = body.addRow();

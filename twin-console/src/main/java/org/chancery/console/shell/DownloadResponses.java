@@ -1,10 +1,11 @@
 package org.chancery.console.shell;
 
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.ResponseEntity;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 
 /** Creates HTTP responses that the browser saves as a file. File names must be ASCII. */
 public final class DownloadResponses {

@@ -1,7 +1,7 @@
 package org.chancery.console.shell;
 
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.HasComponents;
+import com.vaadin.flow.component.UI;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,7 +53,6 @@ public final class ErrorMessages {
             area.add(banner(error, UI.getCurrent().getLocale()));
         }
     }
-
 
     /** Unwraps a generic failure to an underlying engine exception, which is more informative. */
     private static EngineException unwrap(EngineException thrown) {

@@ -1,11 +1,11 @@
 package org.chancery.console.shell;
 
-import java.util.List;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
+import java.util.List;
 import org.chancery.console.account.CurrentUser;
 
 /** The root route, which forwards to the start page for the user's role. */
@@ -15,11 +15,11 @@ public class HomeView extends Div implements BeforeEnterObserver {
 
     private final transient List<ConsoleModule> modules;
 
-public HomeView(List<ConsoleModule> modules) {
-this.modules = modules;
-}
+    public HomeView(List<ConsoleModule> modules) {
+        this.modules = modules;
+    }
 
-@Override
+    @Override
     public void beforeEnter(BeforeEnterEvent event) {
         event.forwardTo(NavigationMenu.homePath(CurrentUser.get().account().roles(), modules));
     }

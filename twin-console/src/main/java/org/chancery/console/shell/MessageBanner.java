@@ -30,14 +30,11 @@ public class MessageBanner extends Div {
         return new MessageBanner(Kind.DONE, title, text, content);
     }
 
-
     public static MessageBanner note(String title, String text, Component... content) {
         return new MessageBanner(Kind.NOTE, title, text, content);
     }
 
-
     public static MessageBanner problem(String title, String text, Component... content) {
         return new MessageBanner(Kind.PROBLEM, title, text, content);
     }
-
 }

@@ -13,10 +13,10 @@ import org.chancery.engine.Actor;
  */
 public record NavigationItem(String key, String path, Group group, String icon, Set<Actor.Role> roles, int order) {
 
-/** Creates an entry that follows the console's own. */
-public NavigationItem(String key, String path, Group group, String icon, Set<Actor.Role> roles) {
-this(key, path, group, icon, roles, 0);
-}
+    /** Creates an entry that follows the console's own. */
+    public NavigationItem(String key, String path, Group group, String icon, Set<Actor.Role> roles) {
+        this(key, path, group, icon, roles, 0);
+    }
 
     /** The menu groups, in display order. */
     public enum Group {

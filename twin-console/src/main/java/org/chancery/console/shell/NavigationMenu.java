@@ -1,6 +1,5 @@
 package org.chancery.console.shell;
 
-import java.util.EnumMap;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Actor.Role.ANALYST;
 import static org.chancery.engine.Actor.Role.APPLICANT;
@@ -21,6 +20,7 @@ import com.vaadin.flow.router.AfterNavigationEvent;
 import com.vaadin.flow.router.AfterNavigationObserver;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,8 +87,9 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
             list.getElement().setAttribute("aria-labelledby", "nav-" + group);
             shown.stream().filter(item -> item.group() == group).forEach(item -> list.add(new ListItem(link(item))));
             add(name, list);
-});
-links.forEach((path, link) -> modules.forEach(module -> module.navigationBadge(path).ifPresent(link::add)));
+        });
+        links.forEach((path, link) ->
+                modules.forEach(module -> module.navigationBadge(path).ifPresent(link::add)));
     }
 
     private static NavigationItem item(String key, String path, Group group, String icon, Role... roles) {
@@ -106,8 +107,8 @@ links.forEach((path, link) -> modules.forEach(module -> module.navigationBadge(p
     }
 
     static String homePath(Set<Role> roles, List<ConsoleModule> modules) {
-Map<Role, String> replaced = new EnumMap<>(Role.class);
-modules.forEach(module -> replaced.putAll(module.homePages()));
+        Map<Role, String> replaced = new EnumMap<>(Role.class);
+        modules.forEach(module -> replaced.putAll(module.homePages()));
         return HOMES.stream()
                 .filter(home -> roles.contains(home.getKey()))
                 .map(home -> replaced.getOrDefault(home.getKey(), home.getValue()))

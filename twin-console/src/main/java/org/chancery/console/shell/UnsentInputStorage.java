@@ -1,8 +1,8 @@
 package org.chancery.console.shell;
 
-import org.chancery.ledger.Sha256;
 import com.vaadin.flow.component.UI;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.ledger.Sha256;
 
 /**
  * Unsent form input, stored per browser tab so that it survives a page reload. It is personal data and is discarded

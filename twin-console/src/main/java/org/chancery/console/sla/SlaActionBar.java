@@ -1,14 +1,14 @@
 package org.chancery.console.sla;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaPolicy.PauseReason;
@@ -72,7 +72,8 @@ class SlaActionBar extends Div {
                         reasons.stream()
                                 .filter(one -> one.name().equals(reason.value()))
                                 .findFirst()
-                                .orElseThrow(() -> new EngineException.InvalidInput("ground", "clock.ground", Map.of())));
+                                .orElseThrow(
+                                        () -> new EngineException.InvalidInput("ground", "clock.ground", Map.of())));
         return new Div(reason, Widgets.muted(getTranslation("clock.pause.hint")), button("clock.pause", pause));
     }
 

@@ -190,7 +190,9 @@ public class SlaPanel extends Section {
                     .orElse("");
             result.add(MessageBanner.done(getTranslation(successKey), text));
         } catch (EngineException.InvalidInput missing) {
-            result.add(MessageBanner.problem(getTranslation("clock.pause.choose"), String.join(" ", context.errors().problems(missing, getLocale()))));
+            result.add(MessageBanner.problem(
+                    getTranslation("clock.pause.choose"),
+                    String.join(" ", context.errors().problems(missing, getLocale()))));
         } catch (EngineException error) {
             result.add(context.errors().banner(error, getLocale()));
             refresh();

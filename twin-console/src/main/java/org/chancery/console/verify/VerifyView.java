@@ -1,6 +1,5 @@
 package org.chancery.console.verify;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.Route;
@@ -8,6 +7,7 @@ import com.vaadin.flow.server.auth.AnonymousAllowed;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.PublicLayout;
+import org.chancery.console.shell.Widgets;
 
 /** The public page for verifying a receipt, which never leaves the browser. */
 @Route(value = "verify", layout = PublicLayout.class)

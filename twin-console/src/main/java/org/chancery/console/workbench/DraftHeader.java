@@ -1,6 +1,5 @@
 package org.chancery.console.workbench;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -8,6 +7,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Nav;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.DraftService.Draft;
 

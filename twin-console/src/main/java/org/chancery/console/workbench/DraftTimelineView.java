@@ -1,6 +1,5 @@
 package org.chancery.console.workbench;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -20,6 +19,7 @@ import org.chancery.console.documentation.DocumentationLinks;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.DraftService.Revision;
 import org.chancery.engine.ModelRevisionRef;
@@ -70,7 +70,10 @@ public class DraftTimelineView extends AbstractDraftView {
         LabelledField name = LabelledField.textInput(
                 "revision-name", t("timeline.name", draft.draft().revision()), "");
         name.inputElement().setAttribute("maxlength", String.valueOf(DraftService.MAX_NAME_LENGTH));
-        return Widgets.box("revision-naming", name, button(
+        return Widgets.box(
+                "revision-naming",
+                name,
+                button(
                         t("timeline.name.run"),
                         "action",
                         () -> drafts().nameRevision(draft.actor(), draft.draft().latestRevision(), name.value()),
@@ -78,7 +81,8 @@ public class DraftTimelineView extends AbstractDraftView {
     }
 
     private DataTable revisionTable(DraftSession draft, List<Revision> revisions) {
-        DataTable rows = DataTable.translated("workbench.tab.timeline", "timeline.revision", "timeline.saved", "timeline.what", "act.column");
+        DataTable rows = DataTable.translated(
+                "workbench.tab.timeline", "timeline.revision", "timeline.saved", "timeline.what", "act.column");
         for (Revision revision : revisions) {
             Span name = Widgets.styled(new Span(revision.name()), "revision-name");
             rows.addRow(

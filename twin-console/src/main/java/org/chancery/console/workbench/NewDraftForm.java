@@ -1,13 +1,13 @@
 package org.chancery.console.workbench;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.DraftService;
 
 /** Base class of the forms that create a draft. Each has a description, input fields and a submit button. */

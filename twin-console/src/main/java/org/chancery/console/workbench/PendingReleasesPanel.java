@@ -1,6 +1,5 @@
 package org.chancery.console.workbench;
 
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -8,6 +7,7 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
@@ -59,7 +59,13 @@ public class PendingReleasesPanel extends Section {
 
     private DataTable table(List<Release> pending) {
         ReleaseFormatter formatter = new ReleaseFormatter(context, getLocale());
-        DataTable rows = DataTable.translated("enact.pending", "workbench.draft", "workbench.service", "workbench.status", "enact.effective", "enact.proposer");
+        DataTable rows = DataTable.translated(
+                "enact.pending",
+                "workbench.draft",
+                "workbench.service",
+                "workbench.status",
+                "enact.effective",
+                "enact.proposer");
         for (Release one : pending) {
             rows.addRow(
                     new Anchor(DraftTab.APPROVAL.url(one.draft()), one.title()),
@@ -73,7 +79,8 @@ public class PendingReleasesPanel extends Section {
 
     private MessageBanner bundledUpdateBanner(BundledService bundled) {
         String service = context.serviceTitle(bundled.service(), getLocale());
-        MessageBanner banner = MessageBanner.note(getTranslation("enact.shipped", service), getTranslation("enact.shipped.text"));
+        MessageBanner banner =
+                MessageBanner.note(getTranslation("enact.shipped", service), getTranslation("enact.shipped.text"));
         if (WorkbenchContext.canEdit(actor)) {
             banner.add(new ActionButton(getTranslation("enact.shipped.begin"), () -> createDraft(bundled, banner)));
         }

@@ -1,6 +1,5 @@
 package org.chancery.console.workbench;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -19,6 +18,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.DraftService.Draft;
@@ -48,7 +48,11 @@ public class WorkbenchView extends AbstractConsoleView {
                 new H2(t("workbench.drafts")),
                 drafts);
         if (WorkbenchContext.canEdit(actor)) {
-            Div forms = Widgets.box("draft-ways", new ChangeServiceForm(context, activeVersions(), this::createAndOpen), new NewServiceForm(context, draftCreator, this::createAndOpen), new ImportDraftForm(context, this::createAndOpen));
+            Div forms = Widgets.box(
+                    "draft-ways",
+                    new ChangeServiceForm(context, activeVersions(), this::createAndOpen),
+                    new NewServiceForm(context, draftCreator, this::createAndOpen),
+                    new ImportDraftForm(context, this::createAndOpen));
             add(new H2(t("workbench.begin")), messages, forms);
         }
         showDrafts();

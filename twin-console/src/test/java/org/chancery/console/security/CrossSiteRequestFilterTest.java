@@ -1,14 +1,14 @@
 package org.chancery.console.security;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.springframework.http.MediaType;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Locale;
 import org.chancery.console.shell.MessageBundles;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.http.MediaType;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -18,8 +18,9 @@ class CrossSiteRequestFilterTest {
     private static final String TASK = "/engine-rest/task/t1/complete";
     private static final String DEPLOYMENT = "/engine-rest/deployment/create";
 
-    private final CrossSiteRequestFilter filter =
-            new CrossSiteRequestFilter(new MessageBundles(List.of("org.chancery.console.messages")), List.of(new FeatureApi("/graph", List.of(), List.of(MediaType.valueOf("application/*+json")))));
+    private final CrossSiteRequestFilter filter = new CrossSiteRequestFilter(
+            new MessageBundles(List.of("org.chancery.console.messages")),
+            List.of(new FeatureApi("/graph", List.of(), List.of(MediaType.valueOf("application/*+json")))));
 
     @Test
     void programsAndTheConsoleItselfPass() throws Exception {
@@ -92,16 +93,21 @@ class CrossSiteRequestFilterTest {
         assertThat(status(files)).isEqualTo(403);
     }
 
-@ParameterizedTest
-@CsvSource({"/graph, application/ld+json, 200", "/graph/a, application/merge-patch+json, 200", "/graph/a, text/plain, 415", "/graph/a, , 415", "/graphs, application/ld+json, 415"})
-void featureAcceptsItsOwnMediaTypesBelowItsOwnRoot(String path, String type, int expected) throws Exception {
-MockHttpServletRequest request = request("POST", path);
-request.setContentType(type);
+    @ParameterizedTest
+    @CsvSource({
+        "/graph, application/ld+json, 200",
+        "/graph/a, application/merge-patch+json, 200",
+        "/graph/a, text/plain, 415",
+        "/graph/a, , 415",
+        "/graphs, application/ld+json, 415"
+    })
+    void featureAcceptsItsOwnMediaTypesBelowItsOwnRoot(String path, String type, int expected) throws Exception {
+        MockHttpServletRequest request = request("POST", path);
+        request.setContentType(type);
 
-assertThat(status(request)).isEqualTo(expected);
-assertThat(status(with(request, "Sec-Fetch-Site", "cross-site"))).isEqualTo(403);
-}
-
+        assertThat(status(request)).isEqualTo(expected);
+        assertThat(status(with(request, "Sec-Fetch-Site", "cross-site"))).isEqualTo(403);
+    }
 
     private static MockHttpServletRequest request(String method, String path) {
         MockHttpServletRequest request = new MockHttpServletRequest(method, path);

@@ -1,6 +1,5 @@
 package org.chancery.console.sla;
 
-import org.chancery.console.ManuallySetClock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.console.sla.SlaCaseScript.day;
 import static org.chancery.console.sla.SlaCaseScript.end;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.chancery.audit.VerifyCommand;
+import org.chancery.console.ManuallySetClock;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.sla.SlaCaseScript.Event;

@@ -81,7 +81,8 @@ class CliVerifierForgeryTest {
     void pageTakesItsLabelsFromItsOwnLog() throws Exception {
         try (CaseReceiptsFixture genuine = new CaseReceiptsFixture(directory)) {
             CheckpointSignersFixture side = CheckpointSignersFixture.generate(forger, "chancery.example/side");
-            CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(genuine.signers.logKey(), side.logKey())));
+            CaseProofVerifier verifier =
+                    new CaseProofVerifier(new ReceiptVerifier(List.of(genuine.signers.logKey(), side.logKey())));
             assertThat(isAccepted(verifier.verify(CheckpointSignersFixture.utf8(genuine.html()))))
                     .isTrue();
             assertThat(verifier.verify(CheckpointSignersFixture.utf8(genuine.htmlWithLabelsFrom(side, forger))))

@@ -289,7 +289,8 @@ final class LogKeyVectors {
             String officers,
             String receipt) {
         VerifierTrust settled = known.withHistory(history);
-        ReceiptVerdict verdict = new CaseProofVerifier(new ReceiptVerifier(settled)).verify(receipt.getBytes(StandardCharsets.UTF_8));
+        ReceiptVerdict verdict =
+                new CaseProofVerifier(new ReceiptVerifier(settled)).verify(receipt.getBytes(StandardCharsets.UTF_8));
         String expected = Stream.concat(
                         Stream.of(describe(verdict)),
                         settled.revocations().events().stream()

@@ -346,7 +346,8 @@ class LogKeysBrowserIT {
                     before.logKey().text(),
                     new KeyHistory(List.of(bridge)).text(),
                     ZoneOffset.UTC);
-            assertThat(new CaseProofVerifier(new ReceiptVerifier(List.of(before.logKey()))).verify(CheckpointSignersFixture.utf8(html)))
+            assertThat(new CaseProofVerifier(new ReceiptVerifier(List.of(before.logKey())))
+                            .verify(CheckpointSignersFixture.utf8(html)))
                     .isInstanceOf(CaseVerdict.ValidCase.class);
             Object verdict = page.evaluate(
                     "async ([html, key]) => { const trust = await chancery.parseTrust(key);"

@@ -122,7 +122,8 @@ class ShardReceiptBrowserIT {
         Receipt granted = receipt(0, first.log(), EAST);
         String html = new CaseProofPage(List.of(granted), Optional.empty(), Map.of())
                 .html(browser.baseUrl("plain.test") + "en", first.logKey().text(), ZoneOffset.UTC);
-        assertThat(new CaseProofVerifier(new ReceiptVerifier(List.of(first.logKey()))).verify(CheckpointSignersFixture.utf8(html)))
+        assertThat(new CaseProofVerifier(new ReceiptVerifier(List.of(first.logKey())))
+                        .verify(CheckpointSignersFixture.utf8(html)))
                 .isInstanceOf(CaseVerdict.ValidCase.class);
         browser.serve("/page", "text/html", html);
         browser.serve("/log.policy", "text/plain", first.policy());
@@ -169,8 +170,8 @@ class ShardReceiptBrowserIT {
         WitnessPolicy parsed = WitnessPolicy.parse(policy);
         VerifierTrust trust = VerifierTrust.of(
                 parsed.logs().stream().map(WitnessPolicy.Log::key).toList(), parsed);
-        ReceiptVerdict original =
-                new CaseProofVerifier(new ReceiptVerifier(trust.withHistory(history))).verify(CheckpointSignersFixture.utf8(receipt.text()));
+        ReceiptVerdict original = new CaseProofVerifier(new ReceiptVerifier(trust.withHistory(history)))
+                .verify(CheckpointSignersFixture.utf8(receipt.text()));
         String browserVerdict = (String) verifierPage.evaluate("""
                 async ([receipt, policy, history]) =>
                   (await chancery.verify(new TextEncoder().encode(receipt), await chancery.trusting(policy, history))).verdict""", List.of(receipt.text(), policy, history.text()));

@@ -15,8 +15,7 @@ public record BpmnFlow(Element element, Optional<BpmnNode> source, Optional<Bpmn
     }
 
     public Optional<Element> condition() {
-        return BpmnDom.children(element, "conditionExpression")
-                .findFirst();
+        return BpmnDom.children(element, "conditionExpression").findFirst();
     }
 
     public boolean isConditional() {

@@ -88,7 +88,8 @@ public final class BpmnScope {
     public Set<BpmnNode> leadingTo(Predicate<BpmnNode> goal) {
         Map<BpmnNode, List<BpmnNode>> previous = new HashMap<>();
         nodes.forEach(node -> previous.put(node, new ArrayList<>()));
-        nodes.forEach(node -> node.successors().forEach(next -> previous.get(next).add(node)));
+        nodes.forEach(
+                node -> node.successors().forEach(next -> previous.get(next).add(node)));
         return GraphSearch.reachable(nodes.stream().filter(goal), node -> previous.get(node).stream());
     }
 

@@ -21,8 +21,7 @@ final class LinkEventLintRule {
         Set<BpmnNode> used = new HashSet<>();
         scope.nodesOfKind("intermediateThrowEvent")
                 .forEach(event -> event.linkName().ifPresent(name -> {
-                    Optional<BpmnNode> catchEvent =
-                            explicitTarget(event).or(event::linkTarget);
+                    Optional<BpmnNode> catchEvent = explicitTarget(event).or(event::linkTarget);
                     catchEvent.ifPresent(used::add);
                     if (catchEvent.isEmpty()) {
                         report.add(event.element(), "bpmn.link-nowhere", name);

@@ -1,24 +1,24 @@
 package org.chancery.features.city;
 
-import org.chancery.DataDirectory;
-import org.chancery.ChanceryProperties;
-import org.chancery.StartupReporter;
-import org.chancery.features.city.console.households.HouseholdErasureSource;
-import org.chancery.features.city.models.CityServiceBundles;
-import org.chancery.features.city.api.CityServices;
-import org.chancery.console.shell.DateTimeFormats;
-import org.chancery.console.erasures.ErasureFormatter;
-import org.chancery.console.shell.ErrorMessages;
-import org.chancery.processes.ServiceBundleProvider;
-import org.chancery.features.city.twin.DigitalTwin;
 import java.time.Clock;
+import org.chancery.ChanceryProperties;
+import org.chancery.DataDirectory;
+import org.chancery.StartupReporter;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.UserAccount;
+import org.chancery.console.erasures.ErasureFormatter;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.Engine;
+import org.chancery.features.city.api.CityServices;
+import org.chancery.features.city.console.households.HouseholdErasureSource;
+import org.chancery.features.city.models.CityServiceBundles;
+import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.SimulationSetup;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.node.TwinNode;
+import org.chancery.processes.ServiceBundleProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -50,19 +50,19 @@ class CityConfiguration {
         return TwinNode.start(config, engine);
     }
 
+    @Bean
+    static ServiceBundleProvider cityServices() {
+        return CityServiceBundles::bundles;
+    }
 
-@Bean
-static ServiceBundleProvider cityServices() {
-return CityServiceBundles::bundles;
-}
+    @Bean
+    StartupReporter.Link cityLink() {
+        return new StartupReporter.Link("City", "city");
+    }
 
-@Bean
-StartupReporter.Link cityLink() {
-return new StartupReporter.Link("City", "city");
-}
-
-@Bean
-HouseholdErasureSource householdErasures(Engine engine, DigitalTwin twin, DateTimeFormats time, ErrorMessages errors, ErasureFormatter formatter) {
-return new HouseholdErasureSource(CityServices.of(engine), twin, time, errors, formatter);
-}
+    @Bean
+    HouseholdErasureSource householdErasures(
+            Engine engine, DigitalTwin twin, DateTimeFormats time, ErrorMessages errors, ErasureFormatter formatter) {
+        return new HouseholdErasureSource(CityServices.of(engine), twin, time, errors, formatter);
+    }
 }

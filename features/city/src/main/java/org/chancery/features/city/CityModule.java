@@ -1,42 +1,44 @@
 package org.chancery.features.city;
 
-import org.chancery.features.city.engine.cases.DefaultCityCaseService;
-import org.chancery.features.city.engine.cases.CrossShardCityCaseService;
-import org.chancery.engine.Actor;
+import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import org.chancery.engine.Actor;
+import org.chancery.engine.cases.PublicReasonValidator;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.module.ServiceExtension;
+import org.chancery.engine.scenario.ScenarioExtension;
+import org.chancery.engine.scenario.ScenarioInterpreter;
+import org.chancery.engine.scenario.ScenarioScript;
 import org.chancery.engine.scenario.ScenarioValueCodec;
 import org.chancery.engine.scenario.SentenceWording;
-import org.chancery.engine.scenario.ScenarioScript;
-import org.chancery.engine.scenario.ScenarioExtension;
-import java.util.List;
-import org.chancery.engine.scenario.ScenarioInterpreter;
-import java.util.Set;
 import org.chancery.features.city.api.AlertService;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.DeviceService;
 import org.chancery.features.city.api.HouseholdService;
 import org.chancery.features.city.engine.alert.DefaultAlertService;
-import org.chancery.engine.cases.PublicReasonValidator;
+import org.chancery.features.city.engine.cases.CrossShardCityCaseService;
+import org.chancery.features.city.engine.cases.DefaultCityCaseService;
 import org.chancery.features.city.engine.device.DefaultDeviceService;
 import org.chancery.features.city.engine.household.DefaultHouseholdService;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.module.ServiceExtension;
 
 /** Provides the services that the city twin uses: devices, alerts, households and the cases that it opens. */
 public final class CityModule implements ServiceExtension, ScenarioExtension {
 
-private static final List<Sentence> SENTENCES = List.of(new Sentence(new SentenceWording("the twin opens a case|the twin opens a case of <service>", "孪生系统立案|孪生系统就 <事项> 立案"), true, CityModule::openCase));
+    private static final List<Sentence> SENTENCES = List.of(new Sentence(
+            new SentenceWording("the twin opens a case|the twin opens a case of <service>", "孪生系统立案|孪生系统就 <事项> 立案"),
+            true,
+            CityModule::openCase));
 
     @Override
     public String id() {
         return "city";
     }
 
-@Override
-public List<String> messageBundles() {
-return List.of("org.chancery.features.city.messages");
-}
-
+    @Override
+    public List<String> messageBundles() {
+        return List.of("org.chancery.features.city.messages");
+    }
 
     @Override
     public void register(ModuleContext c) {
@@ -65,18 +67,17 @@ return List.of("org.chancery.features.city.messages");
         return Set.of("twin-read", "alert-case-opened");
     }
 
+    @Override
+    public List<Sentence> sentences() {
+        return SENTENCES;
+    }
 
-@Override
-public List<Sentence> sentences() {
-return SENTENCES;
-}
-
-/** Starts a case without an applicant. */
-private static void openCase(ScenarioScript.Line line, ScenarioInterpreter run) {
-CityCaseService cases = run.driver().environment().service(CityCaseService.class);
-String service = line.argument(0).isEmpty() ? run.service() : line.argument(0);
-String key = UUID.randomUUID().toString();
-cases.open(Actor.TWIN, service, ScenarioValueCodec.toVariables(line.values()), key);
-run.driver().addCase(cases.findCaseNumber(Actor.TWIN, key).orElseThrow());
-}
+    /** Starts a case without an applicant. */
+    private static void openCase(ScenarioScript.Line line, ScenarioInterpreter run) {
+        CityCaseService cases = run.driver().environment().service(CityCaseService.class);
+        String service = line.argument(0).isEmpty() ? run.service() : line.argument(0);
+        String key = UUID.randomUUID().toString();
+        cases.open(Actor.TWIN, service, ScenarioValueCodec.toVariables(line.values()), key);
+        run.driver().addCase(cases.findCaseNumber(Actor.TWIN, key).orElseThrow());
+    }
 }

@@ -1,9 +1,5 @@
 package org.chancery.features.city;
 
-import org.chancery.DataDirectory;
-import org.chancery.ChanceryProperties;
-import org.chancery.DataDirectoryMode;
-import org.chancery.engine.StartupException;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
@@ -15,6 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Properties;
+import org.chancery.ChanceryProperties;
+import org.chancery.DataDirectory;
+import org.chancery.DataDirectoryMode;
+import org.chancery.engine.StartupException;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;

@@ -18,7 +18,9 @@ final class RatingSentences {
 
     static final List<Sentence> ALL = List.of(
             new Sentence(
-                    new SentenceWording("the applicant rates it <grade>", "申请人评价为 <等级>"), true, (line, run) -> rate(line, run.driver())),
+                    new SentenceWording("the applicant rates it <grade>", "申请人评价为 <等级>"),
+                    true,
+                    (line, run) -> rate(line, run.driver())),
             new Sentence(
                     new SentenceWording("the rating stands", "评价有效"),
                     false,

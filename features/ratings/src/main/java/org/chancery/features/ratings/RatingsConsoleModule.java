@@ -38,11 +38,10 @@ record RatingsConsoleModule(Engine engine, ErrorMessages errors, ModelTextCache 
         return List.of(new PublicLink("rate.public", "ratings"));
     }
 
-@Override
-public List<String> stylesheets() {
-return List.of("ratings.css");
-}
-
+    @Override
+    public List<String> stylesheets() {
+        return List.of("ratings.css");
+    }
 
     @Override
     public List<CasePanel> casePanels() {

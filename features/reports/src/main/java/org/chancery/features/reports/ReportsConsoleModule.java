@@ -1,32 +1,34 @@
 package org.chancery.features.reports;
 
-import java.util.Set;
-import java.util.Map;
-import org.springframework.context.annotation.Configuration;
-import org.chancery.engine.Actor;
-import org.chancery.console.shell.ConsoleModule;
-import java.util.List;
-import org.chancery.console.shell.NavigationItem;
-import static org.chancery.engine.Actor.Role.PROCESS_OPERATOR;
 import static org.chancery.engine.Actor.Role.ANALYST;
 import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Actor.Role.PROCESS_OPERATOR;
 import static org.chancery.engine.Actor.Role.SUPERVISOR;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.chancery.console.shell.ConsoleModule;
+import org.chancery.console.shell.NavigationItem;
 import org.chancery.console.shell.NavigationItem.Group;
+import org.chancery.engine.Actor;
+import org.springframework.context.annotation.Configuration;
 
 /** Adds the reports to the menu, and makes them the supervisors' start page. */
 @Configuration(proxyBeanMethods = false)
 class ReportsConsoleModule implements ConsoleModule {
 
-@Override
-public List<NavigationItem> navigationItems() {
-Set<Actor.Role> roles = Set.of(SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR);
-return List.of(new NavigationItem("nav.figures", "figures", Group.SUPERVISION, "chart", roles, -2),
-new NavigationItem("nav.heatmap", "heatmap", Group.SUPERVISION, "heat", roles, -2),
-new NavigationItem("nav.insights", "insights", Group.SUPERVISION, "search", roles, -2));
-}
+    @Override
+    public List<NavigationItem> navigationItems() {
+        Set<Actor.Role> roles = Set.of(SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR);
+        return List.of(
+                new NavigationItem("nav.figures", "figures", Group.SUPERVISION, "chart", roles, -2),
+                new NavigationItem("nav.heatmap", "heatmap", Group.SUPERVISION, "heat", roles, -2),
+                new NavigationItem("nav.insights", "insights", Group.SUPERVISION, "search", roles, -2));
+    }
 
-@Override
-public Map<Actor.Role, String> homePages() {
-return Map.of(SUPERVISOR, "figures");
-}
+    @Override
+    public Map<Actor.Role, String> homePages() {
+        return Map.of(SUPERVISOR, "figures");
+    }
 }

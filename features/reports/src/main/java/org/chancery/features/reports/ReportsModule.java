@@ -1,12 +1,12 @@
 package org.chancery.features.reports;
 
 import java.util.List;
-import org.chancery.features.reports.engine.processmining.DefaultProcessMiningService;
-import org.chancery.features.reports.engine.processmining.CrossShardProcessMiningService;
-import org.chancery.features.reports.api.ProcessMiningService;
-import org.chancery.features.reports.api.StatisticsService;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
+import org.chancery.features.reports.api.ProcessMiningService;
+import org.chancery.features.reports.api.StatisticsService;
+import org.chancery.features.reports.engine.processmining.CrossShardProcessMiningService;
+import org.chancery.features.reports.engine.processmining.DefaultProcessMiningService;
 import org.chancery.features.reports.engine.statistics.CrossShardStatisticsService;
 import org.chancery.features.reports.engine.statistics.DefaultStatisticsService;
 
@@ -18,11 +18,10 @@ public final class ReportsModule implements ServiceExtension {
         return "reports";
     }
 
-@Override
-public List<String> messageBundles() {
-return List.of("org.chancery.features.reports.messages");
-}
-
+    @Override
+    public List<String> messageBundles() {
+        return List.of("org.chancery.features.reports.messages");
+    }
 
     @Override
     public void register(ModuleContext c) {

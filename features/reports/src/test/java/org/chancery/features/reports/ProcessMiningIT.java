@@ -1,9 +1,5 @@
 package org.chancery.features.reports;
 
-import org.chancery.console.RegistrationCaseFixture;
-import org.chancery.console.RouteCheck;
-import org.chancery.console.ScreenChecker;
-import org.chancery.console.ConsoleFixture;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,13 +16,17 @@ import java.util.regex.Pattern;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
-import org.chancery.features.reports.eventlog.EventLogExport.Format;
-import org.chancery.features.reports.eventlog.EventLogSchemaValidator;
+import org.chancery.console.ConsoleFixture;
+import org.chancery.console.RegistrationCaseFixture;
+import org.chancery.console.RouteCheck;
+import org.chancery.console.ScreenChecker;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
+import org.chancery.features.reports.eventlog.EventLogExport.Format;
+import org.chancery.features.reports.eventlog.EventLogSchemaValidator;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -137,7 +137,7 @@ class ProcessMiningIT {
         screens.check(dark, "insights-dark", "zh-CN");
         checkEveryRoute();
 
-String first = engine.models().versions().stream()
+        String first = engine.models().versions().stream()
                 .filter(version -> version.key().equals("est"))
                 .findFirst()
                 .orElseThrow()
@@ -158,15 +158,14 @@ String first = engine.models().versions().stream()
         RegistrationCaseFixture.complete(console, "registrar", number, Map.of("registrarDecision", "grant"));
     }
 
-private static void checkEveryRoute() throws Exception {
-List<RouteCheck> checks = List.of(
+    private static void checkEveryRoute() throws Exception {
+        List<RouteCheck> checks = List.of(
                 new RouteCheck("operator", "figures", "", "#closed .tile-amount"),
                 new RouteCheck("operator", "heatmap", "?service=est", "[data-container-id] .heat-note"),
                 new RouteCheck("analyst", "insights", "?service=est", "#variants tbody tr, .empty"));
-RouteCheck.assertCoverPackage("org.chancery.features.reports", checks);
-RouteCheck.assertNoViolations(console, checks);
-}
-
+        RouteCheck.assertCoverPackage("org.chancery.features.reports", checks);
+        RouteCheck.assertNoViolations(console, checks);
+    }
 
     @Test
     void documentationIsPrintedWithItsHashOnEachPageAndADraftsIsForAnalystsOnly() throws Exception {

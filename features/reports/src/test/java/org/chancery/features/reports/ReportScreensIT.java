@@ -1,8 +1,5 @@
 package org.chancery.features.reports;
 
-import org.chancery.console.ScreenChecker;
-import org.chancery.console.RegistrationCaseFixture;
-import org.chancery.console.ConsoleFixture;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.chancery.console.ConsoleFixture;
+import org.chancery.console.RegistrationCaseFixture;
+import org.chancery.console.ScreenChecker;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ServiceBundle;

@@ -110,10 +110,9 @@ final class BackupRestorer {
     private static void requireEmpty(Path data) {
         try (Stream<Path> contents = Files.exists(data) ? Files.list(data) : Stream.empty()) {
             if (contents.findAny().isPresent()) {
-                throw new LedgerException.Unavailable(
-                        "Nothing was restored: " + data
-                                + " is not empty. Choose a new directory; keep this one, as it may hold"
-                                + " what the backup lacks");
+                throw new LedgerException.Unavailable("Nothing was restored: " + data
+                        + " is not empty. Choose a new directory; keep this one, as it may hold"
+                        + " what the backup lacks");
             }
         } catch (IOException e) {
             throw new LedgerException.Unavailable("Nothing was restored: " + data + " cannot be used: " + e, e);
@@ -154,9 +153,8 @@ final class BackupRestorer {
             if (saved.size() >= manifest.checkpoint().head().size()) {
                 return saved.table();
             }
-            throw new LedgerException.Unavailable(
-                    "Nothing was restored: the subject keys in " + file
-                            + " are older than the backup and could bring back erased data");
+            throw new LedgerException.Unavailable("Nothing was restored: the subject keys in " + file
+                    + " are older than the backup and could bring back erased data");
         } catch (IOException | IllegalArgumentException e) {
             throw new LedgerException.Unavailable(
                     "Nothing was restored: " + file + " is not a subject key backup file", e);
@@ -344,9 +342,7 @@ final class BackupRestorer {
         for (VoterDirectory voter : voters) {
             Path current = new RaftGroupStorage(voter, group).logDirectory();
             DataFiles.createOwnerOnly(current.getParent(), current);
-            DataFiles.writeDurably(
-                    RaftLogFiles.voteFile(current),
-                    ("term=" + term + "\nvotedFor=\n"));
+            DataFiles.writeDurably(RaftLogFiles.voteFile(current), ("term=" + term + "\nvotedFor=\n"));
         }
     }
 }

@@ -150,8 +150,7 @@ final class BackupWriter {
         }
         byte[] archive = BackupDirectory.pack(files);
         target.publish(
-                new BackupDirectory.Manifest(
-                        slot.id(), !topology.isStandalone(), Sha256.hex(archive), checkpoint),
+                new BackupDirectory.Manifest(slot.id(), !topology.isStandalone(), Sha256.hex(archive), checkpoint),
                 archive,
                 () -> subjectKeys.ifPresent(file -> write(file, encodedKeys.orElseThrow())));
         return new LedgerBackup.BackupResult(

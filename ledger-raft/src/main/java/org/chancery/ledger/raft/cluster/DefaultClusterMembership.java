@@ -183,11 +183,10 @@ public final class DefaultClusterMembership implements ClusterMembership {
 
     private void requireAuthorized(boolean authorized, String description) {
         if (!authorized) {
-            throw new LedgerException.Unavailable(
-                    "According to the Raft log " + description
-                            + ", but no ledger entry authorises that: the leader may be"
-                            + " compromised. This voter has stopped; compare the node lists on the other nodes, and remove"
-                            + " the node that was the leader");
+            throw new LedgerException.Unavailable("According to the Raft log " + description
+                    + ", but no ledger entry authorises that: the leader may be"
+                    + " compromised. This voter has stopped; compare the node lists on the other nodes, and remove"
+                    + " the node that was the leader");
         }
     }
 

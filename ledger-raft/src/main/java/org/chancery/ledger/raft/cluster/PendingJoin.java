@@ -88,8 +88,7 @@ public final class PendingJoin {
                 .mapToInt(id -> Integer.parseInt(id.substring("voter-".length())))
                 .max()
                 .orElse(0);
-        return new PendingJoin(
-                data, list, findInterruptedJoin(data).orElse("voter-" + (last + 1)), host, port, false);
+        return new PendingJoin(data, list, findInterruptedJoin(data).orElse("voter-" + (last + 1)), host, port, false);
     }
 
     /** Returns the node name of an interrupted join, so that it can resume. */

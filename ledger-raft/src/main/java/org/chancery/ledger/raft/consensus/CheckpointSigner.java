@@ -108,8 +108,9 @@ public final class CheckpointSigner implements AutoCloseable {
 
     /** @throws LedgerException.Unavailable if this voter has never had a key */
     public synchronized Checkpoint latest() {
-        return latest.orElseThrow(() -> new LedgerException.Unavailable(
-                "No checkpoint was signed here yet: this node is waiting for the log's key. Nothing is lost; retry later"));
+        return latest.orElseThrow(
+                () -> new LedgerException.Unavailable(
+                        "No checkpoint was signed here yet: this node is waiting for the log's key. Nothing is lost; retry later"));
     }
 
     private synchronized boolean covers(long size) {

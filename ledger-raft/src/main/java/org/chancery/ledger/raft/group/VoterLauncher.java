@@ -156,9 +156,8 @@ record VoterLauncher(
     /** Checks the port first, because Raft's own error does not name it. */
     private static void requireFreePort(InetSocketAddress address) {
         if (!LoopbackPorts.isFree(address.getHostString(), address.getPort())) {
-            throw new LedgerException.Unavailable(
-                    "Port " + address.getPort() + " on " + address.getHostString()
-                            + " is taken, or this machine has no such address");
+            throw new LedgerException.Unavailable("Port " + address.getPort() + " on " + address.getHostString()
+                    + " is taken, or this machine has no such address");
         }
     }
 }

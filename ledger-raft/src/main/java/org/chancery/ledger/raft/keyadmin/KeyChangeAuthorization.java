@@ -58,8 +58,7 @@ final class KeyChangeAuthorization {
             if (!active.contains(key.verifierKey())) {
                 throw rejection("the key of " + officer.name() + " is not in " + officersFile);
             }
-            if (signatories.stream()
-                    .anyMatch(other -> other.name().equals(officer.name()))) {
+            if (signatories.stream().anyMatch(other -> other.name().equals(officer.name()))) {
                 throw rejection(officer.name() + " is named twice");
             }
             signatories.add(key);
@@ -91,8 +90,7 @@ final class KeyChangeAuthorization {
         String signedText = KeyEvent.signingText(origin, events);
         String authority = signatories.stream()
                 .map(one -> "{\"key\":\"" + one.verifierKey().text() + "\",\"signature\":\""
-                        + Base64.getEncoder()
-                                .encodeToString(one.sign(signedText.getBytes(StandardCharsets.UTF_8)))
+                        + Base64.getEncoder().encodeToString(one.sign(signedText.getBytes(StandardCharsets.UTF_8)))
                         + "\"}")
                 .collect(Collectors.joining(",", "[", "]"));
         // Include the signatures, or a compromised member could predict the id and claim it first.

@@ -222,10 +222,9 @@ final class LogKeyRotation {
     /** Rejects a future compromise time, until which the attacker's signatures would be accepted. */
     private void requirePast(Instant since) {
         if (since.isAfter(clock.instant())) {
-            throw new LedgerException.Unavailable(
-                    "The key was not changed: " + since
-                            + " is in the future. Give the earliest time, in UTC, at which"
-                            + " the key may have been compromised.");
+            throw new LedgerException.Unavailable("The key was not changed: " + since
+                    + " is in the future. Give the earliest time, in UTC, at which"
+                    + " the key may have been compromised.");
         }
     }
 

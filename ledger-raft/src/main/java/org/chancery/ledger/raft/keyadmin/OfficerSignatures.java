@@ -23,8 +23,7 @@ public final class OfficerSignatures {
      */
     public static String sign(LogKeyAdmin.Officer officer, String text) {
         if (!Files.exists(officer.file())) {
-            throw new LedgerException.Unavailable(
-                    "Nothing was signed: there is no key in " + officer.file() + ".");
+            throw new LedgerException.Unavailable("Nothing was signed: there is no key in " + officer.file() + ".");
         }
         FileSigningKey key = FileSigningKey.open(officer.file(), KeyChangeAuthorization.ROLE, officer.name());
         return key.signNote(text).signatures().getFirst().line().strip();

@@ -229,10 +229,9 @@ public final class ClusterLogKeyManager {
         }
         int all = others.size() + 1;
         if (failures.size() >= all - all / 2) {
-            throw new LedgerException.Unavailable(
-                    "The key was not changed: of " + all
-                            + " nodes, a majority must have the next key before the old one is retired, but "
-                            + String.join("; ", failures) + ". Fix that, then repeat the command.");
+            throw new LedgerException.Unavailable("The key was not changed: of " + all
+                    + " nodes, a majority must have the next key before the old one is retired, but "
+                    + String.join("; ", failures) + ". Fix that, then repeat the command.");
         }
         failures.forEach(one -> LOG.warn("One node will get the log's next key later: {}", one));
     }

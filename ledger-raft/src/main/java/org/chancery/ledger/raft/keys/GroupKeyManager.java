@@ -158,11 +158,10 @@ public final class GroupKeyManager {
     }
 
     private static LedgerException.Unavailable unknownMemberKey(VoterSlot slot, String problem) {
-        return new LedgerException.Unavailable(
-                "The key by which the other nodes know " + slot.id() + " ("
-                        + slot.directory().memberKey() + ") " + problem
-                        + ": they would reject it. Nothing was started; restore the file and its password from a"
-                        + " backup of this node");
+        return new LedgerException.Unavailable("The key by which the other nodes know " + slot.id() + " ("
+                + slot.directory().memberKey() + ") " + problem
+                + ": they would reject it. Nothing was started; restore the file and its password from a"
+                + " backup of this node");
     }
 
     /**
@@ -176,10 +175,9 @@ public final class GroupKeyManager {
     public String rotateGroupKey(Set<String> lost) {
         Set<String> known = slots.stream().map(VoterSlot::id).collect(Collectors.toSet());
         if (!known.containsAll(lost) || lost.containsAll(known)) {
-            throw new LedgerException.Unavailable(
-                    "Of the voters " + new TreeSet<>(known)
-                            + " at least one has to keep its key, or existing data could not"
-                            + " be decrypted; reported as lost were " + new TreeSet<>(lost) + ". Nothing was changed");
+            throw new LedgerException.Unavailable("Of the voters " + new TreeSet<>(known)
+                    + " at least one has to keep its key, or existing data could not"
+                    + " be decrypted; reported as lost were " + new TreeSet<>(lost) + ". Nothing was changed");
         }
         GroupKeyRing.distribute(
                 members().stream().filter(member -> !lost.contains(member.id())).toList(), true);

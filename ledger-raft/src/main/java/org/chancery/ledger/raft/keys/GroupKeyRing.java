@@ -173,9 +173,8 @@ public final class GroupKeyRing {
     /** Reads the generations this member can unwrap; none if its file is missing or corrupt, or its key was lost. */
     private static Map<Long, byte[]> read(Member member) {
         Path file = member.directory().groupKeys();
-        List<String> lines = DataFiles.readText(file)
-                .map(text -> text.lines().toList())
-                .orElse(List.of());
+        List<String> lines =
+                DataFiles.readText(file).map(text -> text.lines().toList()).orElse(List.of());
         return hasSupportedHeader(file, lines) ? unwrapAll(member, lines) : new LinkedHashMap<>();
     }
 

@@ -36,10 +36,7 @@ record KeyRotationFile(Path data) {
         List<Rotation> rotations = new ArrayList<>(all());
         rotations.add(new Rotation(key, reason, voters.stream().sorted().toList()));
         DataFiles.writeDurably(
-                file(),
-                rotations.stream()
-                        .map(KeyRotationFile::format)
-                        .collect(Collectors.joining()));
+                file(), rotations.stream().map(KeyRotationFile::format).collect(Collectors.joining()));
     }
 
     private static String format(Rotation rotation) {

@@ -218,8 +218,7 @@ public final class LogKeyCoordinator implements AutoCloseable {
                 .entries()
                 .authorizedEvents(ledger.head().size(), proposal.entry().publicPart())
                 .isEmpty()) {
-            throw new LedgerException.Unavailable(
-                    "No officer in this node's officers.vkey authorised this entry");
+            throw new LedgerException.Unavailable("No officer in this node's officers.vkey authorised this entry");
         }
         AppendResult committed = ledger.append(proposal.entry(), proposal.decisionTerm());
         slot.dispatcher().forwardToListener(ledger.leaf(committed.index()));

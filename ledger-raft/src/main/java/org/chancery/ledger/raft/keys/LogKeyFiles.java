@@ -1,9 +1,9 @@
 package org.chancery.ledger.raft.keys;
 
-import java.nio.file.Files;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -184,9 +184,9 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
     /** Like {@link #findCurrentKey}, but fails if there is no key. */
     public VerifierKey currentKey() {
         return findCurrentKey()
-                .orElseThrow(() -> new LedgerException.Unavailable(
-                        "The key was not changed: " + data.resolve("log.vkey") + " must contain the current key ("
-                                + algorithm.label() + "). Put the file back, or write the log's verifier key into it."));
+                .orElseThrow(() -> new LedgerException.Unavailable("The key was not changed: "
+                        + data.resolve("log.vkey") + " must contain the current key (" + algorithm.label()
+                        + "). Put the file back, or write the log's verifier key into it."));
     }
 
     /** Records the active key of an additional algorithm. */
@@ -271,13 +271,15 @@ public record LogKeyFiles(Path data, SignatureAlgorithm algorithm) {
     }
 
     private static void remove(Predicate<String> filter, List<VoterDirectory> voters) {
-        for (VoterDirectory voter : voters) { // a directory that cannot be listed must fail, or it would keep its old keys
-try (var old = Files.newDirectoryStream(voter.keys(), file -> filter.test(file.getFileName().toString()))) {
-old.forEach(DataFiles::deleteIfExists);
-} catch (IOException e) {
-throw new UncheckedIOException(e);
-}
-}
+        for (VoterDirectory voter :
+                voters) { // a directory that cannot be listed must fail, or it would keep its old keys
+            try (var old = Files.newDirectoryStream(
+                    voter.keys(), file -> filter.test(file.getFileName().toString()))) {
+                old.forEach(DataFiles::deleteIfExists);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 
     /** Returns whether a file of this name in a voter's {@code keys} belongs to this algorithm. */

@@ -98,8 +98,7 @@ public record ClusterFile(
      * @throws LedgerException.Unavailable if the file is invalid, with the line number
      */
     public static Optional<ClusterFile> read(Path data) {
-        return DataFiles.readText(pathIn(data))
-                .map(text -> parse(pathIn(data), text));
+        return DataFiles.readText(pathIn(data)).map(text -> parse(pathIn(data), text));
     }
 
     /**
@@ -167,11 +166,10 @@ public record ClusterFile(
     }
 
     private static LedgerException.Unavailable unusable(Path file, int line, String reason) {
-        return new LedgerException.Unavailable(
-                file + " cannot be used, line " + line + ": " + reason
-                        + ". Nothing was started; fix that line. If you copy the file from another node instead, run"
-                        + " './chancery join --renew' here before the next start: a group key added in the meantime"
-                        + " would be missing otherwise");
+        return new LedgerException.Unavailable(file + " cannot be used, line " + line + ": " + reason
+                + ". Nothing was started; fix that line. If you copy the file from another node instead, run"
+                + " './chancery join --renew' here before the next start: a group key added in the meantime"
+                + " would be missing otherwise");
     }
 
     /** Writes the file atomically. It is world-readable, as it holds no secrets. */

@@ -52,9 +52,8 @@ public final class LoopbackPorts {
                         .ints(MAX_ATTEMPTS, FIRST_PORT, LAST_PORT + 1)
                         .filter(port -> !others.contains(port) && isFree(port))
                         .findFirst()
-                        .orElseThrow(() -> new LedgerException.Unavailable(
-                                "No port on " + HOST + " is free between " + FIRST_PORT + " and " + LAST_PORT
-                                        + "; configure the voters' ports")));
+                        .orElseThrow(() -> new LedgerException.Unavailable("No port on " + HOST + " is free between "
+                                + FIRST_PORT + " and " + LAST_PORT + "; configure the voters' ports")));
     }
 
     /** Returns whether the port can be bound now. */

@@ -44,14 +44,12 @@ public record SideLedgerDirectory(VoterDirectory voter, String name) {
 
     /** Returns the initial voters; empty unless this voter is currently bootstrapping the group. */
     public Optional<List<String>> initialVoters() {
-        return DataFiles.readText(bootstrapMarker())
-                .map(text -> text.lines().toList());
+        return DataFiles.readText(bootstrapMarker()).map(text -> text.lines().toList());
     }
 
     /** Durably records the voters with which the group is being created. */
     public void markBootstrapping(List<String> initialVoters) {
-        DataFiles.writeDurably(
-                bootstrapMarker(), String.join("\n", initialVoters));
+        DataFiles.writeDurably(bootstrapMarker(), String.join("\n", initialVoters));
     }
 
     /** Ends the bootstrap once the group has a leader. From then on, an empty directory means lost data. */

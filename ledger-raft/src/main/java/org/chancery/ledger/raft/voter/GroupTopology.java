@@ -102,11 +102,10 @@ public final class GroupTopology {
     private static void requireNotRemoved(Path data, ClusterFile file) {
         for (ClusterFile.RemovedNode removed : file.removed()) {
             if (Files.isDirectory(data.resolve(removed.id()))) {
-                throw new LedgerException.Unavailable(
-                        data + " belongs to " + removed.id()
-                                + ", which was removed from its cluster and can no longer"
-                                + " connect. Nothing was started; destroy the directory, which holds keys. To bring the machine"
-                                + " back, join it again with an empty directory");
+                throw new LedgerException.Unavailable(data + " belongs to " + removed.id()
+                        + ", which was removed from its cluster and can no longer"
+                        + " connect. Nothing was started; destroy the directory, which holds keys. To bring the machine"
+                        + " back, join it again with an empty directory");
             }
         }
     }

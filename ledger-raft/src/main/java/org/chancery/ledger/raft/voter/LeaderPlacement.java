@@ -95,7 +95,10 @@ final class LeaderPlacement implements AutoCloseable {
                 && (previous == null || !previous.isAlive())) {
             transfers.put(
                     name,
-                    Thread.ofPlatform().daemon().name("leadership-transfer").start(() -> requestLeadership(group, leader, self)));
+                    Thread.ofPlatform()
+                            .daemon()
+                            .name("leadership-transfer")
+                            .start(() -> requestLeadership(group, leader, self)));
         }
     }
 

@@ -46,7 +46,10 @@ public final class PeerHeadPoller implements AutoCloseable {
             if (!closed) {
                 threads.computeIfAbsent(
                         peer.getId().toString(),
-                        id -> Thread.ofPlatform().daemon().name("head-poller-" + id).start(() -> poll(peer)));
+                        id -> Thread.ofPlatform()
+                                .daemon()
+                                .name("head-poller-" + id)
+                                .start(() -> poll(peer)));
             }
         }
     }

@@ -1,10 +1,10 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Command;
 
 /**
  * Manages alerts raised by the city's rules and the operators' responses (ADR 0052). Each step is a ledger record that

@@ -1,14 +1,14 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.Actor;
-import org.chancery.engine.DecisionResult;
-import org.chancery.engine.Command;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Command;
+import org.chancery.engine.DecisionResult;
 
 /** Lets the twin open city cases, evaluate active decisions and execute external tasks. */
 public interface CityCaseService {

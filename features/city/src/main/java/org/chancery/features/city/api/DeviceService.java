@@ -1,7 +1,5 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Command;
 
 /**
  * Manages the devices that may report readings, and their keys. Each enrolment and revocation is a ledger record (ADR

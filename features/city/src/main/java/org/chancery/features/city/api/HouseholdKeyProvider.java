@@ -1,9 +1,9 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.Actor;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.engine.Actor;
 
 /**
  * Provides the keys with which the twin encrypts household device readings (ADR 0056). Each <i>tenancy</i> (one

@@ -1,11 +1,11 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.Command;
-import org.chancery.engine.ErasureService;
-import org.chancery.engine.Actor;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Command;
+import org.chancery.engine.ErasureService;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
 import org.chancery.ledger.Receipt;

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin;
 
-import org.chancery.ledger.Sha256;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
+import org.chancery.ledger.Sha256;
 import org.erdtman.jcs.JsonCanonicalizer;
 
 /**

@@ -1,9 +1,9 @@
 package org.chancery.features.city.twin;
 
-import org.chancery.engine.StartupException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.chancery.engine.StartupException;
 
 /**
  * Settings for receiving device messages.

@@ -1,16 +1,5 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.DecisionResult;
-import org.chancery.engine.TwinTopics;
-import org.chancery.engine.LicenceNodeFixture;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.Engine;
-import org.chancery.engine.DocumentService;
-import org.chancery.engine.ErasureService;
-import org.chancery.engine.EachDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -29,14 +18,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.DecisionResult;
+import org.chancery.engine.DocumentService;
+import org.chancery.engine.EachDatabase;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ErasureService;
+import org.chancery.engine.LicenceNodeFixture;
+import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.TwinTopics;
+import org.chancery.engine.conformance.ProcessModelParser;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.features.city.api.CityCaseService.Access;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.api.CityCaseService.Effect;
 import org.chancery.features.city.api.CityCaseService.Grant;
 import org.chancery.features.city.api.CityCaseService.Job;
-import org.chancery.engine.conformance.ProcessModelParser;
-import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.ConformanceFinding;
 import org.junit.jupiter.api.AfterAll;
@@ -213,9 +213,7 @@ class CityCaseServiceTest {
     @Test
     void householdReadingIsAnErasablePersonalField() throws SQLException {
         cityCases.open(OPERATOR, "look", Map.of("subject", "urn:ngsi-ld:Meter:dwelling"), "dwelling");
-        Job job = cityCases
-                .fetchAndLock(Set.of(TwinTopics.READ), LOCK, 9)
-                .getFirst();
+        Job job = cityCases.fetchAndLock(Set.of(TwinTopics.READ), LOCK, 9).getFirst();
         String number = job.caseNumber();
 
         cityCases.complete(job, Map.of("power", new CityCaseService.PersonalValue("1834.567")));
@@ -250,9 +248,7 @@ class CityCaseServiceTest {
     private String createCommentedCase(String key) {
         cityCases.open(OPERATOR, "look", Map.of("subject", "urn:ngsi-ld:Meter:" + key), key);
         String number = cityCases.findCaseNumber(OPERATOR, key).orElseThrow();
-        cityCases
-                .fetchAndLock(Set.of(TwinTopics.READ), LOCK, 9)
-                .forEach(job -> cityCases.complete(job, Map.of()));
+        cityCases.fetchAndLock(Set.of(TwinTopics.READ), LOCK, 9).forEach(job -> cityCases.complete(job, Map.of()));
         engine.documents().comment(OPERATOR, number, "The tenant was not at home", List.of());
         String task = engine.tasks().inbox(OPERATOR, number).getFirst().id();
         engine.tasks().claim(OPERATOR, task);
@@ -263,15 +259,12 @@ class CityCaseServiceTest {
     @Test
     void taskBacksOffAndBecomesAnIncidentAfterThreeFailures() {
         cityCases.open(OPERATOR, "look", Map.of("subject", "urn:ngsi-ld:Meter:failing"), "failing");
-        Job job = cityCases
-                .fetchAndLock(Set.of(TwinTopics.READ), LOCK, 9)
-                .getFirst();
+        Job job = cityCases.fetchAndLock(Set.of(TwinTopics.READ), LOCK, 9).getFirst();
         for (int attempt = 1; attempt <= 3; attempt++) {
             assertThat(engine.cases().auditTrail(COLLEAGUE, job.caseNumber()))
                     .noneMatch(step -> step.transition().equals("incident"));
             cityCases.fail(job, "no answer");
-            assertThat(cityCases.fetchAndLock(Set.of(TwinTopics.READ), LOCK, 9))
-                    .isEmpty();
+            assertThat(cityCases.fetchAndLock(Set.of(TwinTopics.READ), LOCK, 9)).isEmpty();
         }
         assertThat(engine.cases().auditTrail(COLLEAGUE, job.caseNumber()))
                 .anyMatch(step -> step.transition().equals("incident"));

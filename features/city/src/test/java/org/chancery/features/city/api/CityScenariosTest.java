@@ -1,14 +1,5 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.ModelCheckService;
-import org.chancery.engine.Actor;
-import org.chancery.engine.ScenarioService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ModelFiles;
-import org.chancery.processes.scenario.ScenarioEngineFixture;
-import org.chancery.processes.scenario.MovableClock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -17,10 +8,19 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.ModelCheckService;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ScenarioService;
+import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.features.city.models.CityServiceBundles;
+import org.chancery.processes.scenario.MovableClock;
+import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
@@ -35,17 +35,11 @@ class CityScenariosTest {
 
     private static Engine engine;
 
-    
     @BeforeAll
     static void open() {
         Clock clock = new MovableClock(Instant.parse("2026-12-28T00:00:00Z"));
-        EngineConfig config = new EngineConfig(
-                "engine-1",
-                new EngineConfig.Database.Memory(),
-                clock,
-                List.of(),
-                Map.of(),
-                false);
+        EngineConfig config =
+                new EngineConfig("engine-1", new EngineConfig.Database.Memory(), clock, List.of(), Map.of(), false);
         engine = EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
     }
 

@@ -1,18 +1,19 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.Engine;
-import org.chancery.engine.ErasureService;
-import org.chancery.engine.ThreeNodeFixture;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.Actor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
 import static org.chancery.engine.cases.UngatedEngineFixture.OFFICER;
 import static org.chancery.engine.cases.UngatedEngineFixture.SECOND_OFFICER;
+
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.ErasureService;
+import org.chancery.engine.ThreeNodeFixture;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
@@ -25,36 +26,41 @@ import org.junit.jupiter.api.Test;
 @Tag(Suite.CLUSTER)
 class CityStandbyIT extends ThreeNodeFixture {
 
-@Override
-protected void start(int node) {
-LedgerNode ledgerNode = LedgerNode.start(config(node));
-EngineConfig config = new EngineConfig("engine-" + node, new EngineConfig.Database.H2(directory(node).resolve("engine/h2")), Clock.systemUTC(), List.of(LicenceBundles.bundle()), LicenceBundles.checks(), true).withTimers(TestTimers.FAST);
-nodes.put(node, new Node(ledgerNode, EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys())));
-}
+    @Override
+    protected void start(int node) {
+        LedgerNode ledgerNode = LedgerNode.start(config(node));
+        EngineConfig config = new EngineConfig(
+                        "engine-" + node,
+                        new EngineConfig.Database.H2(directory(node).resolve("engine/h2")),
+                        Clock.systemUTC(),
+                        List.of(LicenceBundles.bundle()),
+                        LicenceBundles.checks(),
+                        true)
+                .withTimers(TestTimers.FAST);
+        nodes.put(node, new Node(ledgerNode, EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys())));
+    }
 
-@Test
-void keysAreIssuedAndErasedAtStandbysAsAtTheLeader() throws Exception {
-List<Engine> standbys = standbys();
-Engine here = standbys.getFirst();
-Engine there = standbys.getLast();
+    @Test
+    void keysAreIssuedAndErasedAtStandbysAsAtTheLeader() throws Exception {
+        List<Engine> standbys = standbys();
+        Engine here = standbys.getFirst();
+        Engine there = standbys.getLast();
 
-Map<String, String> keys = here.service(DeviceService.class).issueKeys(ADMIN, List.of("lamp"), "");
+        Map<String, String> keys = here.service(DeviceService.class).issueKeys(ADMIN, List.of("lamp"), "");
         assertThat(nodes.get(leader()).engine().service(DeviceService.class).credentials(Actor.TWIN, 0))
                 .as("the leader has the key that a standby has shown")
                 .singleElement()
                 .satisfies(lamp -> assertThat(lamp.key()).contains(keys.get("lamp")));
         assertHouseholdErasureViaStandbys(here, there, "lamp");
-assertNodesConsistent();
-}
+        assertNodesConsistent();
+    }
 
     private void assertHouseholdErasureViaStandbys(Engine here, Engine there, String device) throws Exception {
         HouseholdService leading = nodes.get(leader()).engine().service(HouseholdService.class);
         HouseholdService first = here.service(HouseholdService.class);
         HouseholdService second = there.service(HouseholdService.class);
         assertThat(first.findKey(Actor.TWIN, device, 1)).isEmpty();
-        byte[] key = leading.currentKeys(Actor.TWIN, Set.of(device))
-                .get(device)
-                .secret();
+        byte[] key = leading.currentKeys(Actor.TWIN, Set.of(device)).get(device).secret();
         assertThat(second.findKey(Actor.TWIN, device, 1))
                 .as("a standby has a key that was made just now")
                 .hasValue(key);
@@ -72,11 +78,9 @@ assertNodesConsistent();
                         .filter(erasure -> erasure.purged().size() == nodes.size())
                         .isPresent());
         assertThat(List.of(leading, first, second))
-                .allSatisfy(node ->
-                        assertThat(node.findKey(Actor.TWIN, device, 1)).isEmpty());
-        assertThat(leading.currentKeys(Actor.TWIN, Set.of(device))
-                        .get(device)
-                        .tenancy())
+                .allSatisfy(
+                        node -> assertThat(node.findKey(Actor.TWIN, device, 1)).isEmpty());
+        assertThat(leading.currentKeys(Actor.TWIN, Set.of(device)).get(device).tenancy())
                 .isEqualTo(2);
         assertThat(second.certificate(OFFICER, id).text()).contains("tenancy-erased", device);
     }

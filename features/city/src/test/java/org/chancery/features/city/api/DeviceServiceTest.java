@@ -1,10 +1,5 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.EngineException;
-import org.chancery.engine.LicenceNodeFixture;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EachDatabase;
-import org.chancery.engine.Actor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -20,10 +15,15 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.EachDatabase;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.LicenceNodeFixture;
+import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.features.city.api.DeviceService.Credential;
 import org.chancery.features.city.api.DeviceService.Device;
-import org.chancery.engine.cases.UngatedEngineFixture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,5 @@
 package org.chancery.features.city.console;
 
-import org.chancery.console.ScreenChecker;
-import org.chancery.console.ConsoleFixture;
-import org.chancery.console.BrowserRetry;
-import org.chancery.engine.Actor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.console.BrowserRetry;
+import org.chancery.console.ConsoleFixture;
+import org.chancery.console.ScreenChecker;
+import org.chancery.engine.Actor;
 import org.chancery.features.city.api.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
@@ -70,7 +70,8 @@ abstract class CityDashboardFixture {
 
     @BeforeAll
     static void stageTrafficJam() {
-        console = ConsoleFixture.with(StagedCityFixture.TwinConfiguration.class, data, Map.of("chancery.city.enabled", "true"));
+        console = ConsoleFixture.with(
+                StagedCityFixture.TwinConfiguration.class, data, Map.of("chancery.city.enabled", "true"));
         city = new StagedCityFixture(console);
         city.report(10, 0);
         calm = city.now().plusSeconds(30).truncatedTo(ChronoUnit.SECONDS);
@@ -138,8 +139,7 @@ abstract class CityDashboardFixture {
         String district = city.districtOf(StagedCityFixture.SIGNAL);
         city.reportSmog(district);
         CityCaseService cityCases = city.services().cityCases();
-        cityCases.open(
-                Actor.TWIN, "cte", Map.of(CityCaseService.SUBJECT, district, "rule", "pollution"), "smog");
+        cityCases.open(Actor.TWIN, "cte", Map.of(CityCaseService.SUBJECT, district, "rule", "pollution"), "smog");
         return await().atMost(TIMEOUT)
                 .until(
                         () -> cityCases.cases(Actor.TWIN, Optional.empty()).stream()

@@ -1,10 +1,5 @@
 package org.chancery.features.city.console;
 
-import org.chancery.console.RegistrationCaseFixture;
-import org.chancery.console.KeyboardDriver;
-import org.chancery.console.BrowserRetry;
-import org.chancery.console.ConsoleFixture;
-import org.chancery.ledger.Sha256;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -28,17 +23,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.chancery.console.BrowserRetry;
+import org.chancery.console.ConsoleFixture;
+import org.chancery.console.KeyboardDriver;
+import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.Actor;
-import org.chancery.features.city.api.AlertService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.UserTaskService;
-import org.chancery.testkit.Suite;
+import org.chancery.features.city.api.AlertService;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.TrafficForecastService;
 import org.chancery.features.city.twin.simulation.SyntheticCity;
+import org.chancery.ledger.Sha256;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -382,11 +382,8 @@ class CityDashboardIT extends CityDashboardFixture {
             city.report(0, 1);
         }
         await().atMost(TIMEOUT)
-                .until(() -> city.services()
-                                .alerts()
-                                .get(Actor.TWIN, stuck.id())
-                                .state()
-                        == AlertService.State.CLEARED);
+                .until(() ->
+                        city.services().alerts().get(Actor.TWIN, stuck.id()).state() == AlertService.State.CLEARED);
         city.advanceClock(Duration.ofMinutes(3)); // the case checks the readings after 70 minutes
         await().atMost(TIMEOUT)
                 .until(() -> !city.services().cityCases().effects(1).isEmpty());

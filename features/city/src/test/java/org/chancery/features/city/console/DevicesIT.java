@@ -1,8 +1,5 @@
 package org.chancery.features.city.console;
 
-import org.chancery.console.RegistrationCaseFixture;
-import org.chancery.console.ScreenChecker;
-import org.chancery.console.ConsoleFixture;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,14 +21,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.chancery.audit.VerifyCommand;
+import org.chancery.console.ConsoleFixture;
+import org.chancery.console.RegistrationCaseFixture;
+import org.chancery.console.ScreenChecker;
 import org.chancery.engine.Actor;
-import org.chancery.features.city.api.CityServices;
-import org.chancery.features.city.api.DeviceService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.UserTaskService;
-import org.chancery.testkit.Requires;
-import org.chancery.testkit.Suite;
-import org.chancery.testkit.Tool;
+import org.chancery.features.city.api.CityServices;
+import org.chancery.features.city.api.DeviceService;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink;
@@ -39,6 +36,9 @@ import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.node.TwinNode;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -186,14 +186,12 @@ class DevicesIT {
         second.getByText("查看").click();
         assertThat(second.locator(".erasure-decision")).containsText("第 1 任住户");
         screens.check(second, "households-decide", "zh-CN");
-        assertThat(cityServices.households().findKey(Actor.TWIN, METER, 1))
-                .isPresent();
+        assertThat(cityServices.households().findKey(Actor.TWIN, METER, 1)).isPresent();
         button(second, "永久删除").click();
         Locator link = second.locator(".erasure-decision a[download]");
         Path certificate = second.waitForDownload(link::click).path();
 
-        assertThat(cityServices.households().findKey(Actor.TWIN, METER, 1))
-                .isEmpty();
+        assertThat(cityServices.households().findKey(Actor.TWIN, METER, 1)).isEmpty();
         assertThat(runVerify(certificate))
                 .startsWith("VALID")
                 .contains("CERTIFICATE OF ERASURE: what the device " + METER + " reported of its household no. 1");

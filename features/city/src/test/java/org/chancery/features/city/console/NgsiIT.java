@@ -1,6 +1,5 @@
 package org.chancery.features.city.console;
 
-import org.chancery.console.ConsoleFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -16,8 +15,9 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.chancery.Application;
-import org.chancery.testkit.Suite;
+import org.chancery.console.ConsoleFixture;
 import org.chancery.features.city.twin.node.TwinNode;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -1,6 +1,5 @@
 package org.chancery.features.city.console;
 
-import org.chancery.console.ConsoleFixture;
 import static org.awaitility.Awaitility.await;
 
 import java.lang.reflect.InvocationTargetException;
@@ -21,9 +20,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.features.city.api.CityServices;
+import org.chancery.console.ConsoleFixture;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceCommand;

@@ -13,15 +13,15 @@ import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.node.ShardedEngine;
+import org.chancery.features.city.models.CityServiceBundles;
+import org.chancery.features.city.twin.ingest.FakeRoadsideGateway;
+import org.chancery.features.city.twin.node.TwinNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.PortAllocator;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
-import org.chancery.features.city.models.CityServiceBundles;
 import org.chancery.rules.TestCalendar;
-import org.chancery.features.city.twin.ingest.FakeRoadsideGateway;
-import org.chancery.features.city.twin.node.TwinNode;
 
 /** Three in-process nodes on PostgreSQL, each with a voter, an engine and a twin. */
 final class CityClusterFixture implements AutoCloseable {

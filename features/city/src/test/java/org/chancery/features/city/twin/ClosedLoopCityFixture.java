@@ -14,22 +14,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.chancery.console.ManuallySetClock;
 import org.chancery.engine.Actor;
-import org.chancery.features.city.api.AlertService;
-import org.chancery.features.city.api.AlertService.Alert;
-import org.chancery.features.city.api.CityCaseService;
-import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.ledger.ConformanceChecker;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.features.city.api.AlertService;
+import org.chancery.features.city.api.AlertService.Alert;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.models.CityServiceBundles;
-import org.chancery.rules.TestCalendar;
 import org.chancery.features.city.twin.node.TwinNode;
 import org.chancery.features.city.twin.simulation.SimulatedCity;
+import org.chancery.ledger.ConformanceChecker;
+import org.chancery.ledger.ConformanceFinding;
+import org.chancery.rules.TestCalendar;
 
 /**
  * A SUMO city connected to the real engine and twin over MQTT and TLS. The ledgers are in memory, so pauses cause no

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin;
 
-import org.chancery.engine.TwinTopics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
@@ -25,16 +24,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
 import org.chancery.console.ManuallySetClock;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.TwinTopics;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.Job;
-import org.chancery.engine.EngineException;
 import org.chancery.features.city.api.HouseholdKeyProvider;
-import org.chancery.ledger.Ledger;
 import org.chancery.features.city.twin.journal.BinaryEncoder;
 import org.chancery.features.city.twin.journal.EncryptedReadingValue;
 import org.chancery.features.city.twin.journal.JournalBatchWriter;
 import org.chancery.features.city.twin.journal.TwinEventCodec;
 import org.chancery.features.city.twin.workers.TwinReadHandler;
+import org.chancery.ledger.Ledger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

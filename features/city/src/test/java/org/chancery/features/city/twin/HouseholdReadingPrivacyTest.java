@@ -153,8 +153,7 @@ class HouseholdReadingPrivacyTest {
             twin.ledger().truncateTo(1);
         });
         assertThatThrownBy(() -> twin.readModel(OPERATOR)).isInstanceOf(EngineException.NotCurrent.class);
-        assertThat(twin.readModel(Actor.TWIN).now().reported(SCHOOL.id()))
-                .isEmpty();
+        assertThat(twin.readModel(Actor.TWIN).now().reported(SCHOOL.id())).isEmpty();
     }
 
     @Test

@@ -22,7 +22,11 @@ class TwinArchitectureTest {
                             "org.chancery.console..",
                             "org.chancery.engine.*..",
                             "org.chancery.ledger.*..",
-                            "org.chancery.processes..", "..city", "..city.console..", "..city.engine..", "..city.models",
+                            "org.chancery.processes..",
+                            "..city",
+                            "..city.console..",
+                            "..city.engine..",
+                            "..city.models",
                             "org.operaton..",
                             "org.springframework..",
                             "com.vaadin..")

@@ -1,11 +1,11 @@
 package org.chancery.features.reports.api;
 
-import org.chancery.engine.CaseService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.engine.CaseService;
 
 /**
  * The history of an ended case, derived from its records, without values or people. A called process appears as one

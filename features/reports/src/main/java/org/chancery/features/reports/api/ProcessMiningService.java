@@ -1,12 +1,12 @@
 package org.chancery.features.reports.api;
 
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Actor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import org.chancery.engine.Actor;
+import org.chancery.engine.CaseService;
 import org.chancery.features.reports.api.CaseHistory.Step;
 import org.chancery.features.reports.api.StatisticsService.Period;
 import org.chancery.features.reports.api.StatisticsService.TargetStatus;

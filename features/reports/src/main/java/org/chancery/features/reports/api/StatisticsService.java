@@ -1,10 +1,10 @@
 package org.chancery.features.reports.api;
 
-import org.chancery.engine.Actor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.Actor;
 
 /**
  * Reports step counts and durations against their targets, and how many cases meet their time limits. Analysts, process

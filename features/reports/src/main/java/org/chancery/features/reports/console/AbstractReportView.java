@@ -1,7 +1,5 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.StatisticsFormatter;
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
@@ -24,6 +22,8 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.StatisticsFormatter;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.ModelService.Version;
 import org.chancery.features.reports.api.StatisticsService.Period;
@@ -36,8 +36,7 @@ abstract class AbstractReportView extends AbstractConsoleView implements BeforeE
     final AsyncReportPanel report;
 
     /** True if the engine limits this user to their own departments. */
-    final boolean departmentScoped =
-            !CurrentUser.actor().hasAnyRole(Role.ANALYST, Role.PROCESS_OPERATOR, Role.AUDITOR);
+    final boolean departmentScoped = !CurrentUser.actor().hasAnyRole(Role.ANALYST, Role.PROCESS_OPERATOR, Role.AUDITOR);
 
     private final Div filters = new Div();
     private QueryParameters parameters = QueryParameters.empty();

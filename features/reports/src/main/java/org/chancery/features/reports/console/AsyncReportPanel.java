@@ -1,6 +1,5 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlComponent;
 import com.vaadin.flow.component.UI;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.shell.ErrorMessages;
 
 /**

@@ -1,12 +1,12 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.StatisticsFormatter;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.StatisticsFormatter;
 import org.chancery.features.reports.api.CaseHistory.Kind;
 import org.chancery.features.reports.api.CaseHistory.Step;
 import org.chancery.features.reports.api.ProcessMiningService.Analysis;

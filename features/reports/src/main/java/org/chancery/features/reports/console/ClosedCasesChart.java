@@ -1,10 +1,10 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.StatisticsFormatter;
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
+import org.chancery.console.shell.StatisticsFormatter;
+import org.chancery.console.shell.Widgets;
 import org.chancery.features.reports.api.StatisticsService.ClosedCases;
 
 /** A column chart of closed cases over time, with late ones hatched on top. An adjacent table has the same data. */

@@ -1,11 +1,11 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import java.time.Instant;
 import java.util.function.Consumer;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.LabelledField;
 
@@ -18,7 +18,10 @@ class DateRangeForm extends Div {
         LabelledField last = dateField("last", initial.period().until().minusMillis(1), time);
         Paragraph problem = new Paragraph();
         problem.getElement().setAttribute("role", "alert");
-        NativeButton show = new ActionButton("days-show", getTranslation("figures.days.show"), () -> ReportRange.parseDays(first.value() + ".." + last.value(), time.zone())
+        NativeButton show = new ActionButton(
+                "days-show",
+                getTranslation("figures.days.show"),
+                () -> ReportRange.parseDays(first.value() + ".." + last.value(), time.zone())
                         .ifPresentOrElse(onSelect, () -> problem.setText(getTranslation("figures.days.wrong"))));
         add(first, last, show, problem);
     }

@@ -1,12 +1,12 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.StatisticsFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.diagram.BpmnViewer.Highlight;
 import org.chancery.console.diagram.BpmnViewer.Note;
+import org.chancery.console.shell.StatisticsFormatter;
 import org.chancery.features.reports.api.StatisticsService.CurrentLoad;
 import org.chancery.features.reports.api.StatisticsService.Step;
 import org.chancery.features.reports.api.StatisticsService.TargetStatus;

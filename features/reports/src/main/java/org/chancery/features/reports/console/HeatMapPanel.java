@@ -1,7 +1,5 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.StatisticsFormatter;
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.diagram.BpmnViewer.Note;
+import org.chancery.console.shell.StatisticsFormatter;
+import org.chancery.console.shell.Widgets;
 import org.chancery.features.reports.api.StatisticsService.Step;
 import org.chancery.features.reports.api.StatisticsService.TargetStatus;
 

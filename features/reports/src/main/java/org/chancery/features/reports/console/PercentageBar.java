@@ -1,7 +1,7 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.StatisticsFormatter;
 import com.vaadin.flow.component.html.Span;
+import org.chancery.console.shell.StatisticsFormatter;
 
 /** Shows a percentage with a proportional bar. */
 class PercentageBar extends Span {

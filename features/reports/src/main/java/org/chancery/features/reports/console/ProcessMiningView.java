@@ -1,7 +1,5 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.MetricTiles;
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -12,21 +10,23 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.Function;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.features.reports.eventlog.EventLogExport.Format;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MetricTiles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
-import org.chancery.features.reports.api.CaseHistory.Step;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelService.Version;
+import org.chancery.engine.ShardRegistry;
+import org.chancery.features.reports.api.CaseHistory.Step;
 import org.chancery.features.reports.api.ProcessMiningService;
 import org.chancery.features.reports.api.ProcessMiningService.Analysis;
 import org.chancery.features.reports.api.ProcessMiningService.Bottleneck;
 import org.chancery.features.reports.api.ProcessMiningService.Selection;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.features.reports.eventlog.EventLogExport.Format;
 
 /** Analyses a version's ended cases from the ledger: where they spent time and which paths they took. */
 @Route("insights")
@@ -85,7 +85,8 @@ public class ProcessMiningView extends AbstractReportView {
         }
         content.add(new H2(t("insight.variants")), Widgets.hint(t("insight.variants.about")));
         if (analysis.unclassified() > 0) {
-            content.add(Widgets.hint(getTranslation("insight.unsorted", Analysis.MAX_VARIANTS, analysis.unclassified())));
+            content.add(
+                    Widgets.hint(getTranslation("insight.unsorted", Analysis.MAX_VARIANTS, analysis.unclassified())));
         }
         content.add(
                 new ProcessVariantList(

@@ -1,7 +1,5 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.StatisticsFormatter;
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.ListItem;
@@ -17,6 +15,8 @@ import java.util.stream.Stream;
 import org.chancery.console.cases.CaseStatusTag;
 import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.StatisticsFormatter;
+import org.chancery.console.shell.Widgets;
 import org.chancery.features.reports.api.CaseHistory.Kind;
 import org.chancery.features.reports.api.CaseHistory.Step;
 import org.chancery.features.reports.api.ProcessMiningService.Analysis;
@@ -76,7 +76,10 @@ class ProcessVariantList extends Div {
         button.getElement().setAttribute("aria-pressed", "false");
         button.addClassName("action");
         buttons.add(button);
-        Div cell = Widgets.box("variant", button, new Span(index == 0 ? getTranslation("insight.usual") : describeDifference(variant)));
+        Div cell = Widgets.box(
+                "variant",
+                button,
+                new Span(index == 0 ? getTranslation("insight.usual") : describeDifference(variant)));
         rows.addRow(
                 cell,
                 new CaseStatusTag(variant.outcome()),

@@ -1,7 +1,5 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.CsvBuilder;
-import org.chancery.console.shell.DownloadResponses;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Duration;
@@ -12,12 +10,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.CsvBuilder;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.DownloadResponses;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.features.reports.api.DurationHistogram;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelService.Version;
+import org.chancery.features.reports.api.DurationHistogram;
 import org.chancery.features.reports.api.StatisticsService;
 import org.chancery.features.reports.api.StatisticsService.ClosedCases;
 import org.chancery.features.reports.api.StatisticsService.Period;

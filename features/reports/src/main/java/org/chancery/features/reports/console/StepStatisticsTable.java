@@ -1,6 +1,5 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.StatisticsFormatter;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.StatisticsFormatter;
 import org.chancery.features.reports.api.StatisticsService.Step;
 import org.chancery.features.reports.api.StatisticsService.TargetStatus;
 

@@ -1,6 +1,5 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.StatisticsFormatter;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.StatisticsFormatter;
 import org.chancery.features.reports.api.StatisticsService.Step;
 
 /** Compares the step durations of two versions, each against its own targets. Steps are matched by id. */

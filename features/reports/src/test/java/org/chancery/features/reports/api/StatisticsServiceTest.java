@@ -1,14 +1,5 @@
 package org.chancery.features.reports.api;
 
-import org.chancery.engine.LicenceNodeFixture;
-import org.chancery.engine.OrganisationService;
-import org.chancery.engine.EachDatabase;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.Actor;
-import org.chancery.engine.RelocationServiceFixture;
-import org.chancery.engine.StatisticsModels;
-import org.chancery.engine.ShardRegistry;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -30,13 +21,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.features.reports.api.StatisticsService.ClosedCases;
-import org.chancery.features.reports.api.StatisticsService.CurrentLoad;
-import org.chancery.features.reports.api.StatisticsService.OpenCases;
-import org.chancery.features.reports.api.StatisticsService.Period;
-import org.chancery.features.reports.api.StatisticsService.Step;
-import org.chancery.features.reports.api.StatisticsService.TargetStatus;
+import org.chancery.engine.EachDatabase;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.LicenceNodeFixture;
+import org.chancery.engine.OrganisationService;
+import org.chancery.engine.RelocationServiceFixture;
+import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.StatisticsModels;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
@@ -46,6 +40,12 @@ import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.features.reports.api.StatisticsService.ClosedCases;
+import org.chancery.features.reports.api.StatisticsService.CurrentLoad;
+import org.chancery.features.reports.api.StatisticsService.OpenCases;
+import org.chancery.features.reports.api.StatisticsService.Period;
+import org.chancery.features.reports.api.StatisticsService.Step;
+import org.chancery.features.reports.api.StatisticsService.TargetStatus;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -188,8 +188,10 @@ class StatisticsServiceTest {
 
         assertThat(statistics.openCases(OPERATOR)).contains(new OpenCases("permit", 1, 1, 1, 1, 0));
         assertThat(step("check").current()).isEqualTo(new CurrentLoad(3, 2, 0));
-setToNow(late, "PAUSED_AT_");
-assertThat(statistics.openCases(OPERATOR)).as("a pause after the deadline leaves the case late").contains(new OpenCases("permit", 1, 1, 1, 1, 0));
+        setToNow(late, "PAUSED_AT_");
+        assertThat(statistics.openCases(OPERATOR))
+                .as("a pause after the deadline leaves the case late")
+                .contains(new OpenCases("permit", 1, 1, 1, 1, 0));
         assertThat(step("inspect").current()).isEqualTo(new CurrentLoad(4, 0, 0));
         assertThat(statistics.openCases(TAX_HEAD)).containsExactly(new OpenCases("permit", 0, 1, 0, 0, 0));
         assertThat(statistics.steps(TAX_HEAD, "permit", model, period()))

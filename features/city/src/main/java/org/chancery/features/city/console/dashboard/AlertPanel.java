@@ -1,7 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.Widgets;
-
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Div;
 import java.time.Duration;
@@ -11,13 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.chancery.console.account.UserAccount;
-import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
 import org.chancery.features.city.api.AlertService;
 import org.chancery.features.city.api.AlertService.Alert;
-import org.chancery.engine.EngineException;
+import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 
 /** Shows an alert: the measurement, the available actions, its history and its captured evidence. */
 class AlertPanel extends CityDetailPanel {

@@ -1,12 +1,12 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.DownloadResponses;
 import com.vaadin.flow.component.Component;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.DownloadResponses;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.EngineException;

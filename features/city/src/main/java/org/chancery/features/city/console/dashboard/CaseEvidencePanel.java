@@ -1,9 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.ConsoleModule;
-import org.chancery.engine.CaseService;
-import org.chancery.console.shell.Widgets;
-
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.html.Div;
@@ -16,7 +12,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.Widgets;
+import org.chancery.engine.CaseService;
 import org.chancery.engine.EngineException;
 import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.features.city.twin.CaseArtifact;
@@ -44,16 +43,15 @@ public class CaseEvidencePanel extends Section implements ConsoleModule.CasePane
         setVisible(false);
     }
 
-@Override
-public boolean isBelowDiagram() {
-return true;
-}
+    @Override
+    public boolean isBelowDiagram() {
+        return true;
+    }
 
-@Override
-public void show(CaseService.Summary summary, boolean current) {
-show(summary.number());
-}
-
+    @Override
+    public void show(CaseService.Summary summary, boolean current) {
+        show(summary.number());
+    }
 
     /** @param number the number of any case, not only a city case */
     public void show(String number) {

@@ -1,7 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
@@ -11,11 +9,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseCertificationService;
-import org.chancery.features.city.api.CityCaseService;
 import org.chancery.engine.EngineException;
+import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /** A row of buttons for the operator's actions on the selected item. Each replaces the row with its form. */

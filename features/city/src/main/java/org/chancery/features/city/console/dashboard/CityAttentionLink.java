@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.UiChangeBroadcaster;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import java.time.Duration;
@@ -9,9 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.engine.Actor;
-import org.chancery.features.city.api.CityServices;
 import org.chancery.engine.EngineException;
+import org.chancery.features.city.api.CityServices;
 
 /**
  * Shows city operators, on every view, the number of alerts needing their attention plus cases with an overdue step.

@@ -1,7 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.Widgets;
-
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -12,13 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
+import org.chancery.engine.UserTaskService;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
-import org.chancery.engine.UserTaskService;
+import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.features.city.twin.DeviceCommand;
 
 /** Shows a city case at the selected time: its tokens, device commands and effect. */
@@ -54,8 +53,8 @@ class CityCasePanel extends CityDetailPanel {
                                 .addItem(
                                         view.t("city.case.current-step"),
                                         new Div(new Div(view.formatter().currentSteps(one)), view.dueLabel(one))))
-                        .orElseGet(() ->
-                                Widgets.hint(view.t(view.situation().isLive() ? "city.case.closed" : "city.case.not-then"))),
+                        .orElseGet(() -> Widgets.hint(
+                                view.t(view.situation().isLive() ? "city.case.closed" : "city.case.not-then"))),
                 new Paragraph(effect.map(one -> CityOverviewPanel.describeEffect(view, one))
                         .orElse("")),
                 links(view, number, open.isPresent()));

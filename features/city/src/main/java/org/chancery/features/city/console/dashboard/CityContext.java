@@ -42,10 +42,10 @@ record CityContext(
     /** Converts any exception to a user-friendly banner. */
     MessageBanner errorBanner(RuntimeException error) {
         if (error instanceof EngineException.InvalidInput invalid) {
-            return MessageBanner.problem(errors.title(invalid, formatter.locale()), String.join(" ", errors.problems(invalid, formatter.locale())));
+            return MessageBanner.problem(
+                    errors.title(invalid, formatter.locale()),
+                    String.join(" ", errors.problems(invalid, formatter.locale())));
         }
-        return errors.banner(
-                EngineException.of("city", error),
-                formatter.locale());
+        return errors.banner(EngineException.of("city", error), formatter.locale());
     }
 }

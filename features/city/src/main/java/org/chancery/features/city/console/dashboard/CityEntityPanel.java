@@ -1,7 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.Widgets;
-
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Anchor;
@@ -16,10 +14,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
+import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.EntityAttribute;
 import org.chancery.features.city.twin.NgsiService;
@@ -184,8 +183,8 @@ class CityEntityPanel extends CityDetailPanel {
             } else {
                 features.stream()
                         .limit(MAX_LINKS * 2L)
-                        .forEach(one -> lines.add(
-                                Widgets.box("city-pair", view.entityLink(one.id()), view.gradeBadge(one))));
+                        .forEach(one ->
+                                lines.add(Widgets.box("city-pair", view.entityLink(one.id()), view.gradeBadge(one))));
             }
         });
         return section(view.t("city.entity.within"), lines);

@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.DownloadResponses;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.DownloadResponses;
 import org.chancery.engine.EngineException;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.TwinReadModel;

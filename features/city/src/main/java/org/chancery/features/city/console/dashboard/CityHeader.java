@@ -1,7 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.Widgets;
-
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -12,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.features.city.twin.IngestService;
 import org.chancery.features.city.twin.TrafficForecastService;
@@ -43,7 +42,8 @@ class CityHeader extends Div {
                 Widgets.span(
                         dataSource == TrafficForecastService.Source.DEVICES ? "tag" : "tag city-unreal",
                         view.formatter().label("city.source.", dataSource)),
-                Widgets.span("city-clock", view.formatter().dateTime(view.situation().time())));
+                Widgets.span(
+                        "city-clock", view.formatter().dateTime(view.situation().time())));
         choices.show(layers(view), views(view));
         warnings.show(
                 warnings(view, ingest, broken).stream().map(Paragraph::new).toList());

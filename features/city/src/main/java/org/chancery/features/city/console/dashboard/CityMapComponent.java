@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.features.city.api.AlertService.Alert;
+import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /** The map. The server sends its settings and a few pins; the browser fetches shapes and grades itself. */

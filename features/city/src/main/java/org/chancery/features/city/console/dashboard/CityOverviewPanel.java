@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.Widgets;
 import static org.chancery.features.city.console.dashboard.CityViewModel.list;
 
 import com.vaadin.flow.component.Text;
@@ -15,8 +14,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
+import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /** The sidebar next to the map: the most urgent alerts, open cases and a comparison of districts. */

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
 import org.chancery.features.city.api.AlertService;
 import org.chancery.features.city.api.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.api.CityServices;
-import org.chancery.engine.Engine;
 import org.chancery.ledger.Ledger;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Anchor;
@@ -17,9 +16,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.Widgets;
+import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /** Lists the map's content in a stable order: alerts, cases, the selected layer, then the base map. */

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.console.shell.LabelledField;
+import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 
 /** Selects the time for the map, alerts, cases and ledger, with a link back to live mode. */
 class CityTimeBar extends Section {

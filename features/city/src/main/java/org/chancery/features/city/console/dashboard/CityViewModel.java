@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.ListItem;
@@ -8,10 +7,11 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import java.time.Instant;
 import java.util.stream.Stream;
-import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
+import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.api.AlertService;
 import org.chancery.features.city.api.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService.CityCase;
+import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 
 /** The data from which the city view is rendered, with factories for shared elements. */
 record CityViewModel(CitySituation situation, CityViewLocation location, CityFormatter formatter) {
@@ -133,7 +133,12 @@ record CityViewModel(CitySituation situation, CityViewLocation location, CityFor
         Anchor line = new Anchor(
                 location.withSelection(kind, id).href(),
                 badge,
-                Widgets.box("city-line-text", Widgets.span("city-line-title", title), new Span(second), Widgets.span("hint", third), last));
+                Widgets.box(
+                        "city-line-text",
+                        Widgets.span("city-line-title", title),
+                        new Span(second),
+                        Widgets.span("hint", third),
+                        last));
         line.setClassName("city-line");
         line.getElement().setAttribute("data-" + kind.key(), id).setAttribute(DiffingContainer.KEY, id);
         return line;

@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.H2;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.features.city.twin.CityVocabulary;
 
@@ -56,8 +56,6 @@ class MapLegend extends DiffingContainer {
 
     private static Anchor entry(CityViewLocation to, Span mark, long count, CityViewModel view) {
         return new Anchor(
-                to.href(),
-                mark,
-                Widgets.span("hint", " " + view.formatter().number(count)));
+                to.href(), mark, Widgets.span("hint", " " + view.formatter().number(count)));
     }
 }

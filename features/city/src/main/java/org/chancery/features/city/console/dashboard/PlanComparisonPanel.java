@@ -1,8 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.ActionButton;
-
 import com.vaadin.flow.component.HtmlComponent;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.UI;
@@ -17,7 +14,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.TrafficForecastService;

@@ -1,7 +1,5 @@
 package org.chancery.features.city.console.dashboard;
 
-import org.chancery.console.shell.Widgets;
-
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -10,8 +8,9 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.QueryParameters;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.Widgets;
+import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinReadModel;
 
@@ -36,7 +35,8 @@ class ReadingPanel extends CityDetailPanel {
                 .flatMap(at -> context.readModel().readings(device, attribute, at, at.plusMillis(1), 1).stream()
                         .findFirst());
         showHeader(view, view.t("city.reading", view.formatter().attribute(attribute)), district(view, device), device);
-        found.ifPresentOrElse(reading -> show(view, reading), () -> content.show(Widgets.hint(view.t("city.reading.none"))));
+        found.ifPresentOrElse(
+                reading -> show(view, reading), () -> content.show(Widgets.hint(view.t("city.reading.none"))));
         return Optional.of(device);
     }
 

@@ -10,12 +10,12 @@ import com.vaadin.flow.component.html.Span;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.features.city.console.households.TenancyList;
 import org.chancery.console.shell.ConfirmationBanner;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor.Role;
 import org.chancery.features.city.api.DeviceService.Device;
+import org.chancery.features.city.console.households.TenancyList;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.SensorReading;
 
@@ -142,8 +142,7 @@ class DeviceDetailPanel extends Div {
                     return target;
                 },
                 revoked -> {
-                    DeviceViewContext.showAndFocus(
-                            feedback, MessageBanner.done(context.t("devices.revoke.done"), ""));
+                    DeviceViewContext.showAndFocus(feedback, MessageBanner.done(context.t("devices.revoke.done"), ""));
                     refresh();
                 });
     }

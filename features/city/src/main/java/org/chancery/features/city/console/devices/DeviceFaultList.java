@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.devices;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.twin.IngestFault;
 
 /** Lists and explains the message faults of one device or of all devices, newest first. */

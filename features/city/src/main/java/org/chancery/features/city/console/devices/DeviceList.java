@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.devices;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -11,6 +10,7 @@ import java.util.List;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.api.DeviceService.Device;
 
 /** A searchable, paged list of enrolled and revoked devices. */
@@ -67,7 +67,13 @@ class DeviceList extends Section {
     }
 
     private DataTable table(List<Device> devices) {
-        DataTable rows = DataTable.translated("devices.register", "devices.device", "devices.name", "devices.state", "devices.gateway", "devices.changed");
+        DataTable rows = DataTable.translated(
+                "devices.register",
+                "devices.device",
+                "devices.name",
+                "devices.state",
+                "devices.gateway",
+                "devices.changed");
         for (Device device : devices) {
             rows.addRow(
                     context.link(location.withDevice(device.id())),

@@ -1,7 +1,5 @@
 package org.chancery.features.city.console.devices;
 
-import org.chancery.console.shell.Widgets;
-import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
@@ -15,13 +13,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.api.DeviceService;
-import org.chancery.engine.EngineException;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.DigitalTwin;
 

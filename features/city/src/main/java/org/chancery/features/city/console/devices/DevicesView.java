@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.devices;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -18,11 +17,12 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
-import org.chancery.features.city.api.CityServices;
-import org.chancery.features.city.api.DeviceService.Device;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.features.city.api.CityServices;
+import org.chancery.features.city.api.DeviceService.Device;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.springframework.beans.factory.ObjectProvider;
 
@@ -59,9 +59,7 @@ public class DevicesView extends AbstractConsoleView implements BeforeEnterObser
         if (context.isPresent()) {
             live.poll(POLL_INTERVAL, this, () -> context.ifPresent(this::update));
         } else {
-            add(
-                    new H1(t("devices.title")),
-                    MessageBanner.note(t("devices.no-city"), t("devices.no-city.text")));
+            add(new H1(t("devices.title")), MessageBanner.note(t("devices.no-city"), t("devices.no-city.text")));
         }
     }
 

@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.effects;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -17,10 +16,11 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.PublicLayout;
-import org.chancery.features.city.api.CityCaseService;
-import org.chancery.features.city.api.CityCaseService.Effect;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.api.CityCaseService.Effect;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.springframework.beans.factory.ObjectProvider;
@@ -75,7 +75,10 @@ public class CityEffectsView extends AbstractConsoleView {
         EffectDirection direction = EffectDirection.of(effect);
         Span verdict = Widgets.span("tag", t("effects.change." + direction));
         H2 place = new H2(twin.publicName(effect.subject(), language).orElse(t("effects.unnamed")));
-        Anchor receipt = Widgets.downloadLink("api/receipts/" + effect.leaf(), effect.caseNumber() + ".receipt", t("effects.receipt", effect.caseNumber()));
+        Anchor receipt = Widgets.downloadLink(
+                "api/receipts/" + effect.leaf(),
+                effect.caseNumber() + ".receipt",
+                t("effects.receipt", effect.caseNumber()));
         Paragraph closed = Widgets.hint(t("effects.closed", time.dateTime(effect.at(), getLocale())) + " ");
         closed.add(receipt);
         Section section = new Section(new Div(place, verdict), new Paragraph(describe(effect, direction)));

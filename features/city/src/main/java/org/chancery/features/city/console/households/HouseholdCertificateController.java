@@ -1,12 +1,13 @@
 package org.chancery.features.city.console.households;
 
 import org.chancery.console.erasures.ErasureCertificateController;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RestController;
-import org.springframework.http.ResponseEntity;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.chancery.engine.Engine;
 import org.chancery.features.city.api.HouseholdService;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
 /** Serves the certificates of households' erasures. */
 @RestController
 record HouseholdCertificateController(Engine engine) {

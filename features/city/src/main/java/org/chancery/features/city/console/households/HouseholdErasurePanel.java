@@ -1,10 +1,5 @@
 package org.chancery.features.city.console.households;
 
-import org.chancery.console.erasures.ErasuresView;
-import org.chancery.console.erasures.ErasureFormatter;
-import org.chancery.console.erasures.ErasureRequestBar;
-import java.util.Locale;
-import org.chancery.console.shell.ActionButton;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -12,17 +7,22 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.erasures.ErasureFormatter;
+import org.chancery.console.erasures.ErasureRequestBar;
+import org.chancery.console.erasures.ErasuresView;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.CaseService;
+import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.features.city.api.CityCaseService.Access;
 import org.chancery.features.city.api.CityServices;
-import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.features.city.api.HouseholdService;
 import org.chancery.features.city.api.HouseholdService.Tenancy;
 import org.chancery.features.city.twin.DigitalTwin;
@@ -95,7 +95,10 @@ class HouseholdErasurePanel extends Section {
     private void openRequestForm(Tenancy tenancy) {
         request.removeAll();
         request.add(
-                MessageBanner.note(getTranslation("households.request.title"), getTranslation("households.request.text"), new Paragraph(describe(tenancy, formatter, getLocale()))),
+                MessageBanner.note(
+                        getTranslation("households.request.title"),
+                        getTranslation("households.request.text"),
+                        new Paragraph(describe(tenancy, formatter, getLocale()))),
                 new ErasureRequestBar(
                         REASONS,
                         getTranslation("erasures.request.send"),
@@ -103,9 +106,6 @@ class HouseholdErasurePanel extends Section {
                         reason -> households.requestErasure(CurrentUser.actor(), device, tenancy.number(), reason)));
         request.getElement().callJsFunction("focus");
     }
-
-
-
 
     /** Identifies a household by its tenancy period, the only thing that distinguishes it. */
     static String describe(Tenancy tenancy, ErasureFormatter formatter, Locale locale) {

@@ -1,79 +1,78 @@
 package org.chancery.features.city.console.households;
 
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Paragraph;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.erasures.ErasureDecisionPanel;
 import org.chancery.console.erasures.ErasureFormatter;
 import org.chancery.console.erasures.ErasureSource;
 import org.chancery.console.erasures.ErasuresView;
-import com.vaadin.flow.component.UI;
-import org.chancery.console.shell.ErrorMessages;
-import java.util.Optional;
 import org.chancery.console.shell.DateTimeFormats;
-import org.chancery.console.account.CurrentUser;
-import com.vaadin.flow.component.html.H2;
-import org.chancery.features.city.twin.DigitalTwin;
-import com.vaadin.flow.component.html.Paragraph;
-import java.util.List;
-import org.chancery.features.city.api.CityServices;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.Actor;
-import org.chancery.features.city.api.HouseholdService;
-import com.vaadin.flow.component.Component;
 import org.chancery.engine.ErasureService.State;
+import org.chancery.features.city.api.CityServices;
+import org.chancery.features.city.api.HouseholdService;
 import org.chancery.features.city.api.HouseholdService.Erasure;
+import org.chancery.features.city.twin.DigitalTwin;
 
 /** Adds the households behind a device to the erasures page. */
-public record HouseholdErasureSource(CityServices services, DigitalTwin twin, DateTimeFormats time, ErrorMessages errors, ErasureFormatter formatter) implements ErasureSource<Erasure> {
+public record HouseholdErasureSource(
+        CityServices services, DigitalTwin twin, DateTimeFormats time, ErrorMessages errors, ErasureFormatter formatter)
+        implements ErasureSource<Erasure> {
 
-@Override
-public Search search() {
-return new Search("device", "households.device", "households.go", "households.case-or-device");
-}
+    @Override
+    public Search search() {
+        return new Search("device", "households.device", "households.go", "households.case-or-device");
+    }
 
-@Override
-public Component subjectsPanel(String device) {
-return new HouseholdErasurePanel(services, twin, time, errors, formatter, device);
-}
+    @Override
+    public Component subjectsPanel(String device) {
+        return new HouseholdErasurePanel(services, twin, time, errors, formatter, device);
+    }
 
-@Override
-public List<Erasure> list() {
-return services.households().erasures(CurrentUser.actor());
-}
+    @Override
+    public List<Erasure> list() {
+        return services.households().erasures(CurrentUser.actor());
+    }
 
-@Override
-public Optional<Erasure> find(String id) {
-return services.households().findErasure(CurrentUser.actor(), id);
-}
+    @Override
+    public Optional<Erasure> find(String id) {
+        return services.households().findErasure(CurrentUser.actor(), id);
+    }
 
-@Override
-public Component subjectLink(Erasure erasure) {
-String text = UI.getCurrent().getTranslation("households.at", erasure.device(), erasure.tenancy());
-return ErasuresView.link(text, "device", erasure.device());
-}
+    @Override
+    public Component subjectLink(Erasure erasure) {
+        String text = UI.getCurrent().getTranslation("households.at", erasure.device(), erasure.tenancy());
+        return ErasuresView.link(text, "device", erasure.device());
+    }
 
-@Override
-public ErasureDecisionPanel decisionPanel(Erasure erasure) {
-return new DecisionPanel(services.households(), errors, formatter, erasure);
-}
+    @Override
+    public ErasureDecisionPanel decisionPanel(Erasure erasure) {
+        return new DecisionPanel(services.households(), errors, formatter, erasure);
+    }
 
-private static final class DecisionPanel extends ErasureDecisionPanel {
+    private static final class DecisionPanel extends ErasureDecisionPanel {
 
-    DecisionPanel(
-            HouseholdService households,
-            ErrorMessages errors,
-            ErasureFormatter formatter,
-            Erasure erasure) {
-        super(errors, erasure);
-        Actor actor = CurrentUser.actor();
-        add(new H2(getTranslation("households.erasure.at", erasure.device())), feedback);
-        households.tenancies(actor, erasure.device()).stream()
-                .filter(tenancy -> tenancy.number() == erasure.tenancy())
-                .forEach(tenancy -> add(new Paragraph(HouseholdErasurePanel.describe(tenancy, formatter, getLocale()))));
-        add(formatter.details(erasure, "receipts/erasures/households/", getLocale()));
-        if (erasure.state() == State.REQUESTED) {
-            add(decisionControls(
-                    getTranslation("households.final.text"),
-                    () -> households.confirmErasure(actor, erasure.id()),
-                    () -> households.declineErasure(actor, erasure.id())));
+        DecisionPanel(HouseholdService households, ErrorMessages errors, ErasureFormatter formatter, Erasure erasure) {
+            super(errors, erasure);
+            Actor actor = CurrentUser.actor();
+            add(new H2(getTranslation("households.erasure.at", erasure.device())), feedback);
+            households.tenancies(actor, erasure.device()).stream()
+                    .filter(tenancy -> tenancy.number() == erasure.tenancy())
+                    .forEach(tenancy ->
+                            add(new Paragraph(HouseholdErasurePanel.describe(tenancy, formatter, getLocale()))));
+            add(formatter.details(erasure, "receipts/erasures/households/", getLocale()));
+            if (erasure.state() == State.REQUESTED) {
+                add(decisionControls(
+                        getTranslation("households.final.text"),
+                        () -> households.confirmErasure(actor, erasure.id()),
+                        () -> households.declineErasure(actor, erasure.id())));
+            }
         }
     }
-}
 }

@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.ngsi;
 
-import org.chancery.console.api.FeatureDisabledException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +8,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.api.FeatureDisabledException;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.NgsiService;
 import org.springframework.beans.factory.ObjectProvider;

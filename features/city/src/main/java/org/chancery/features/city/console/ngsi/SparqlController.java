@@ -1,10 +1,10 @@
 package org.chancery.features.city.console.ngsi;
 
-import org.chancery.console.api.FeatureDisabledException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.Objects;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.api.FeatureDisabledException;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.SparqlService;
 import org.springframework.beans.factory.ObjectProvider;

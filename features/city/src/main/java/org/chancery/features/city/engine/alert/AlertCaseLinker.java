@@ -3,11 +3,11 @@ package org.chancery.features.city.engine.alert;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.features.city.api.AlertService.Breach;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
 
 /** Links an alert to a case in the transaction that records the step, so the two are always consistent. */
 record AlertCaseLinker(CityCaseService cityCases) {

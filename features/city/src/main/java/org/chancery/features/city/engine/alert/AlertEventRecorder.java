@@ -4,9 +4,9 @@ import java.sql.Connection;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.Actor;
-import org.chancery.features.city.engine.alert.AlertHistory.Entry;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.features.city.engine.alert.AlertHistory.Entry;
 
 /** Writes an actor's step to the alert tables and to the current transaction's ledger record. */
 record AlertEventRecorder(Connection connection, Actor actor, String alert, Instant now) {

@@ -10,10 +10,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.features.city.api.AlertService.Breach;
 import org.chancery.engine.EngineException.NotFound;
-import org.chancery.features.city.engine.alert.AlertHistory.Entry;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.city.api.AlertService.Breach;
+import org.chancery.features.city.engine.alert.AlertHistory.Entry;
 
 /** Accesses {@code CH_ALERT} and its member and step tables within one transaction. */
 record AlertRepository(Connection connection) {
@@ -35,8 +35,13 @@ record AlertRepository(Connection connection) {
 
     /** Returns the active alert for the rule and subject, or else the most recently cleared one. */
     Optional<AlertHistory> findLatest(String rule, String subject) {
-        return Jdbc.first(connection, "select ID_ from CH_ALERT where SUBJECT_ = ? and RULE_ = ?"
-                                + " order by CLEARED_AT_ desc nulls first limit 1", row -> row.getString(1), subject, rule)
+        return Jdbc.first(
+                        connection,
+                        "select ID_ from CH_ALERT where SUBJECT_ = ? and RULE_ = ?"
+                                + " order by CLEARED_AT_ desc nulls first limit 1",
+                        row -> row.getString(1),
+                        subject,
+                        rule)
                 .map(this::get);
     }
 

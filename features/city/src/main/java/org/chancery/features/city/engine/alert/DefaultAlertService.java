@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.features.city.api.AlertService;
-import org.chancery.features.city.api.CityCaseService;
-import org.chancery.features.city.api.CityServices;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.features.city.api.AlertService;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.api.CityServices;
 
 /** Implements {@link AlertService} for one engine. */
 public final class DefaultAlertService implements AlertService {
@@ -301,7 +301,10 @@ public final class DefaultAlertService implements AlertService {
         Lock lock = locks.get(Math.floorMod(subject.hashCode(), locks.size()));
         lock.lock();
         try {
-            return transactions.executeWithId(actor, (connection, id) -> step.accept(new AlertEventRecorder(connection, actor, alert.orElse(id), clock.instant())));
+            return transactions.executeWithId(
+                    actor,
+                    (connection, id) ->
+                            step.accept(new AlertEventRecorder(connection, actor, alert.orElse(id), clock.instant())));
         } finally {
             lock.unlock();
         }

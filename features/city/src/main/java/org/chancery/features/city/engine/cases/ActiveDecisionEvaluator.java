@@ -1,12 +1,12 @@
 package org.chancery.features.city.engine.cases;
 
-import org.chancery.engine.DecisionResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.chancery.engine.DecisionResult;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
 import org.chancery.engine.conformance.DmnDecision;

@@ -1,6 +1,5 @@
 package org.chancery.features.city.engine.cases;
 
-import org.chancery.engine.Actor;
 import static org.chancery.engine.persistence.CaseHistoryService.joinVariable;
 
 import java.nio.charset.StandardCharsets;
@@ -12,16 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.chancery.features.city.api.CityCaseService;
-import org.chancery.features.city.api.CityCaseService.CityCase;
-import org.chancery.features.city.api.CityCaseService.Effect;
-import org.chancery.features.city.api.CityCaseService.Value;
+import org.chancery.engine.Actor;
 import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseHistoryService.OpenActivity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.api.CityCaseService.CityCase;
+import org.chancery.features.city.api.CityCaseService.Effect;
+import org.chancery.features.city.api.CityCaseService.Value;
 
 /** Queries the engine's history for cases that have the twin in place of an applicant. */
 record CityCaseRepository(Connection connection) {

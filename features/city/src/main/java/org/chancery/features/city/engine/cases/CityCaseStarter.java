@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
-import org.chancery.features.city.api.CityCaseService;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseNumberGenerator;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.features.city.api.CityCaseService;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 

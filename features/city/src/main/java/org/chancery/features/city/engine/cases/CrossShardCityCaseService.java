@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.Actor;
-import org.chancery.features.city.api.CityCaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.routing.CrossShardService;
+import org.chancery.features.city.api.CityCaseService;
 
 /** Collects the tasks that read the twin, which may be in any shard and run on its leader. */
 public interface CrossShardCityCaseService extends CityCaseService, CrossShardService {

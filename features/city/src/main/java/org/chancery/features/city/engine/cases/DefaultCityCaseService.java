@@ -1,6 +1,5 @@
 package org.chancery.features.city.engine.cases;
 
-import org.chancery.engine.DecisionResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -10,13 +9,14 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
-import org.chancery.features.city.api.CityCaseService;
-import org.chancery.features.city.api.CityServices;
+import org.chancery.engine.DecisionResult;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.admin.ServiceSuspensionRepository;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.api.CityServices;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ProcessEngine;
 

@@ -1,18 +1,18 @@
 package org.chancery.features.city.engine.cases;
 
-import org.chancery.engine.Actor;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService.Status;
-import org.chancery.features.city.api.CityCaseService.Grant;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.TemplateHandler;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.city.api.CityCaseService.Grant;
 
 /** Queries what closed cases have granted. */
 record GrantedCaseQuery(Connection connection, DeploymentResourceCache files) {

@@ -3,8 +3,8 @@ package org.chancery.features.city.engine.cases;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
-import org.chancery.features.city.api.CityCaseService.Access;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.city.api.CityCaseService.Access;
 
 /** Accesses {@code CH_TWIN_ACCESS}. */
 record TwinAccessRepository(Connection connection) {

@@ -16,15 +16,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.features.city.api.DeviceService;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.features.city.engine.device.DeviceRepository.Row;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.RecordDigests;
-import org.chancery.ledger.Sha256;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.features.city.api.DeviceService;
+import org.chancery.features.city.engine.device.DeviceRepository.Row;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** Implements the device service. Its transitions have no case and contain a device count and a hash of the ids. */

@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.features.city.api.DeviceService.Device;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.city.api.DeviceService.Device;
 
 /** Accesses the device table within one transaction. */
 record DeviceRepository(Connection connection) {

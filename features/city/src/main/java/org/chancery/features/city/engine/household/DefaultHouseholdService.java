@@ -1,6 +1,7 @@
 package org.chancery.features.city.engine.household;
 
 import static org.chancery.engine.erasure.ErasureApprovalPolicy.APPROVAL;
+
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.time.Instant;
@@ -20,13 +21,13 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
-import org.chancery.features.city.api.HouseholdService;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.erasure.ErasureApprovalPolicy;
 import org.chancery.engine.gate.CommittedValueResolver;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.features.city.api.HouseholdService;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
@@ -80,11 +81,8 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     @Override
     public List<Tenancy> tenancies(Actor actor, String device) {
-        actor.requireRole("households.keepers-only",
-                Role.ADMINISTRATOR,
-                Role.CITY_OPERATOR,
-                Role.AUDITOR,
-                Role.DATA_OFFICER);
+        actor.requireRole(
+                "households.keepers-only", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.AUDITOR, Role.DATA_OFFICER);
         return transactions.run(connection -> tenancies(connection, device, actor.hasRole(Role.DATA_OFFICER)));
     }
 

@@ -4,10 +4,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.chancery.features.city.api.HouseholdService.Erasure;
 import org.chancery.engine.erasure.ErasureExecutor;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.features.city.api.HouseholdService.Erasure;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** Executes tenancy erasures. */

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
-import org.chancery.features.city.api.HouseholdService.Erasure;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.persistence.ErasureRepository;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.city.api.HouseholdService.Erasure;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** Stores tenancy erasures. Scoped to one transaction. */
@@ -86,7 +86,11 @@ record TenancyErasureRepository(Connection connection) {
 
     /** Returns the id of the latest record that documents the completed erasure. */
     Optional<UUID> findRecordId(String id) {
-        return Jdbc.first(connection, "select RECORD_ from CH_TENANCY_ERASURE where ID_ = ? and STATE_ = 'ERASED'", row -> RecordId.parse(row.getString(1)), id);
+        return Jdbc.first(
+                connection,
+                "select RECORD_ from CH_TENANCY_ERASURE where ID_ = ? and STATE_ = 'ERASED'",
+                row -> RecordId.parse(row.getString(1)),
+                id);
     }
 
     private List<Erasure> findWhere(String condition, Object... values) {

@@ -3,10 +3,10 @@ package org.chancery.features.city.engine.household;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
-import org.chancery.features.city.api.HouseholdService.Erasure;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.features.city.api.HouseholdService.Erasure;
 
 /**
  * Adds tenancy events to the current transaction's record, as transitions without a case. Each commits to

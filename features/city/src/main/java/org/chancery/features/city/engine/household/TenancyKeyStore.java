@@ -9,8 +9,8 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.chancery.engine.EngineException;
-import org.chancery.features.city.api.HouseholdKeyProvider.Key;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.features.city.api.HouseholdKeyProvider.Key;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** Manages tenancy keys in the subject key store. Caches each device's latest tenancy, but never a key. Thread-safe. */

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.alerting;
 
-import org.chancery.engine.DecisionResult;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import org.chancery.engine.DecisionResult;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.IngestFault;

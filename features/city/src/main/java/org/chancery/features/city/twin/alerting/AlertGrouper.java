@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import org.chancery.rules.ThresholdWindow.Status;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.rules.ThresholdWindow.Status;
 
 /**
  * Decides, for one per-device rule, which devices get their own alert. When many fail together, the cause is shared, so

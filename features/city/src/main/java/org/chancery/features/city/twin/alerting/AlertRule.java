@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.rules.AlertThreshold.Aggregation;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.rules.AlertThreshold.Aggregation;
 
 /** The alert rules. Only traffic and air rules lead to device commands, and they use only trusted readings. */
 enum AlertRule {

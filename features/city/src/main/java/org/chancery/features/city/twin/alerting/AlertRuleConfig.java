@@ -2,8 +2,8 @@ package org.chancery.features.city.twin.alerting;
 
 import java.time.Duration;
 import java.util.Map;
-import org.chancery.rules.AlertThreshold;
 import org.chancery.features.city.twin.AlertEvidence;
+import org.chancery.rules.AlertThreshold;
 
 /**
  * The settings of one rule for one device type, from a decision table row.

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.alerting;
 
-import org.chancery.engine.DaemonThreads;
 import static org.chancery.engine.Actor.TWIN;
 
 import java.time.Duration;
@@ -16,9 +15,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.chancery.features.city.api.CityServices;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.twin.KnowledgeGraph;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinEvent;
@@ -58,8 +58,7 @@ public final class AlertRuleEngine implements AutoCloseable {
     private final AlertReconciler reconciler;
     private final Instant deploymentDeadline;
 
-    private final ExecutorService executor = Executors.newCachedThreadPool(
-            DaemonThreads.numbered("twin-watch"));
+    private final ExecutorService executor = Executors.newCachedThreadPool(DaemonThreads.numbered("twin-watch"));
     private final PollingLoop tableLoop = new PollingLoop();
     private final PollingLoop detectionLoop = new PollingLoop();
     private final PollingLoop reconcileLoop = new PollingLoop();

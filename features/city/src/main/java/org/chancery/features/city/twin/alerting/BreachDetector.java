@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.chancery.features.city.api.AlertService;
-import org.chancery.rules.ThresholdWindow.Status;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.IngestFault;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinEvent;
+import org.chancery.rules.ThresholdWindow.Status;
 
 /**
  * Detects breaches in events, using one version of the rule tables. Needs no clock or engine, and never blocks. Not

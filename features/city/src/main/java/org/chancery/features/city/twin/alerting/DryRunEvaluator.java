@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.alerting;
 
-import org.chancery.engine.DecisionResult;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Collection;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import org.chancery.engine.DecisionResult;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.TwinEvent;
 

@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import org.chancery.rules.AlertThreshold;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinReadModel;
+import org.chancery.rules.AlertThreshold;
 
 /**
  * Backfills the windows of a new {@link BreachDetector}. An hour of data for every device would be millions of

@@ -1,12 +1,12 @@
 package org.chancery.features.city.twin.ingest;
 
-import org.chancery.engine.Actor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.chancery.engine.Actor;
 import org.chancery.features.city.api.DeviceService;
 import org.chancery.features.city.api.DeviceService.Credential;
 

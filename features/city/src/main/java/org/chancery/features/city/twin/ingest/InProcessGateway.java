@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.ingest;
 
-import org.chancery.engine.DaemonThreads;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.hivemq.client.mqtt.MqttGlobalPublishFilter;
@@ -20,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
 import org.chancery.features.city.twin.DeviceUplink;
 

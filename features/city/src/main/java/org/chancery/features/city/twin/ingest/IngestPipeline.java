@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.ingest;
 
-import org.chancery.engine.DaemonThreads;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -15,8 +14,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.chancery.engine.Actor;
-import org.chancery.features.city.api.DeviceService;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
+import org.chancery.features.city.api.DeviceService;
 import org.chancery.features.city.twin.DeviceCommand;
 import org.chancery.features.city.twin.DeviceCommandService;
 import org.chancery.features.city.twin.DeviceUplink;
@@ -60,8 +60,7 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
     private final Queue<Request> commandRequests = new ConcurrentLinkedQueue<>();
     private final AtomicLong readingCount = new AtomicLong();
     private final AtomicLong faultCount = new AtomicLong();
-    private final Thread thread =
-            DaemonThreads.named("twin-intake").unstarted(this::run);
+    private final Thread thread = DaemonThreads.named("twin-intake").unstarted(this::run);
 
     /** Null unless this node is the leader. */
     private IngestLeaderState leaderState;

@@ -1,17 +1,17 @@
 package org.chancery.features.city.twin.journal;
 
-import org.chancery.engine.AesGcm;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.AesGcm;
 import org.chancery.features.city.api.HouseholdKeyProvider;
+import org.chancery.features.city.twin.ReadingQuality;
+import org.chancery.features.city.twin.SensorReading;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Salt;
 import org.chancery.ledger.proof.BatchMerkleTree;
-import org.chancery.features.city.twin.ReadingQuality;
-import org.chancery.features.city.twin.SensorReading;
 
 /**
  * The encrypted value of a household reading, used in the journal and all derived data (ADR 0056). The ciphertext is a

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.chancery.features.city.twin.SensorReading;
+import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerEntry;
@@ -18,8 +20,6 @@ import org.chancery.ledger.ReceiptReading;
 import org.chancery.ledger.Salt;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.proof.BatchMerkleTree;
-import org.chancery.features.city.twin.SensorReading;
-import org.chancery.features.city.twin.TwinEvent;
 
 /**
  * The events of one ledger entry. The public part holds the time, the event count and the root of their

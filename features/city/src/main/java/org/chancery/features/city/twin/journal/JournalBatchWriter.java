@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.journal;
 
-import org.chancery.engine.DaemonThreads;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -13,14 +12,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
+import org.chancery.features.city.twin.SensorReading;
+import org.chancery.features.city.twin.TwinEvent;
+import org.chancery.features.city.twin.journal.EventBatch.EncodedEvent;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
-import org.chancery.features.city.twin.SensorReading;
-import org.chancery.features.city.twin.TwinEvent;
-import org.chancery.features.city.twin.journal.EventBatch.EncodedEvent;
 
 /**
  * Writes journal entries one at a time, each with the events that arrived during the previous write. This preserves

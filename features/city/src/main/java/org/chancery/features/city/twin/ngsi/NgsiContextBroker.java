@@ -15,12 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
-import org.chancery.ledger.ClusterMessaging;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
 import org.chancery.features.city.twin.ngsi.NgsiException.Kind;
+import org.chancery.ledger.ClusterMessaging;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

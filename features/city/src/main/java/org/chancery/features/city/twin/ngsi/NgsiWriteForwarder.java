@@ -1,7 +1,5 @@
 package org.chancery.features.city.twin.ngsi;
 
-import org.chancery.engine.SideLedgerAdminService;
-import org.chancery.engine.LeaderProbe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
@@ -13,11 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.chancery.ledger.ClusterMessaging;
+import org.chancery.engine.LeaderProbe;
+import org.chancery.engine.SideLedgerAdminService;
 import org.chancery.features.city.twin.NgsiService.Request;
 import org.chancery.features.city.twin.NgsiService.Response;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.ngsi.NgsiException.Kind;
+import org.chancery.ledger.ClusterMessaging;
 
 /** Forwards a write over the cluster connections to the probed leader, which repeats all checks. */
 final class NgsiWriteForwarder {
@@ -79,7 +79,6 @@ final class NgsiWriteForwarder {
                         .filter(leader -> probe.isRemoteLeader(leader, SideLedgerAdminService.READINGS))
                         .flatMap(leader -> sendAndAwaitVisible(leader, envelope));
     }
-
 
     /** Sends the write and waits briefly until it is visible on this node, so the caller can read its own write. */
     private Optional<Response> sendAndAwaitVisible(String leader, NgsiRequestEnvelope envelope) {

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.ngsi;
 
-import org.chancery.engine.DaemonThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +11,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
@@ -49,8 +49,7 @@ final class SubscriptionDispatcher implements AutoCloseable {
     private final Clock clock;
     private final EntityChangeTracker changes;
     private final BlockingQueue<QueuedChange> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
-    private final Thread thread =
-            DaemonThreads.named("ngsi-notifier").unstarted(this::run);
+    private final Thread thread = DaemonThreads.named("ngsi-notifier").unstarted(this::run);
     private final AutoCloseable journalListener;
 
     private volatile Map<String, Subscriber> subscribers = Map.of();

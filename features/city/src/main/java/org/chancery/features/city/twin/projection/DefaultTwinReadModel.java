@@ -6,9 +6,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import org.chancery.engine.EngineException;
-import org.chancery.ledger.Receipt;
-import org.chancery.ledger.SideLedgerService;
-import org.chancery.ledger.proof.ReceiptContents;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.DeviceCommand;
 import org.chancery.features.city.twin.IngestFault;
@@ -18,6 +15,9 @@ import org.chancery.features.city.twin.TwinReadModel;
 import org.chancery.features.city.twin.history.TwinHistoryStore.IndexedReading;
 import org.chancery.features.city.twin.journal.EncryptedReadingValue;
 import org.chancery.features.city.twin.journal.EventBatch;
+import org.chancery.ledger.Receipt;
+import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.proof.ReceiptContents;
 
 /**
  * @param includePersonal true for the twin's own components; otherwise all data from and commands to personal devices

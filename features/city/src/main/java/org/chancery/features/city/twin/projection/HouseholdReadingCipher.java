@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.projection;
 
-import org.chancery.engine.Actor;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.chancery.engine.Actor;
 import org.chancery.features.city.api.HouseholdKeyProvider;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinEvent;

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.projection;
 
-import org.chancery.engine.DaemonThreads;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -11,12 +10,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
+import org.chancery.features.city.twin.TwinEvent;
+import org.chancery.features.city.twin.history.TwinHistoryStore;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
-import org.chancery.features.city.twin.TwinEvent;
-import org.chancery.features.city.twin.history.TwinHistoryStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
-import org.chancery.ledger.Leaf;
-import org.chancery.ledger.Ledger;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.history.TwinHistoryStore;
 import org.chancery.features.city.twin.history.TwinHistoryStore.Segment;
 import org.chancery.features.city.twin.journal.EventBatch;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.simulation;
 
-import org.chancery.engine.DaemonThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;

@@ -1,16 +1,16 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.ledger.Sha256;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.features.city.api.CityCaseService;
 import org.chancery.engine.Engine;
+import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.features.city.twin.CaseArtifact;
 import org.chancery.features.city.twin.TwinReadModel;
+import org.chancery.ledger.Sha256;
 
 /**
  * Resolves the documents that a case references by hash, for users who may read the case.

@@ -1,9 +1,9 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.engine.Actor;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.Actor;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinJournal;

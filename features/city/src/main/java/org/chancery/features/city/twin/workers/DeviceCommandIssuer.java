@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.ledger.Sha256;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.chancery.features.city.twin.DeviceCommandService;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
+import org.chancery.ledger.Sha256;
 
 /** Issues a job's device commands and reports the results to its case. */
 record DeviceCommandIssuer(TwinJournal journal, TwinReadModel readModel, DeviceCommandService commands) {

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.engine.Actor;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.chancery.engine.Actor;
 import org.chancery.features.city.api.AlertService;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityServices;
@@ -104,8 +104,7 @@ record EquipmentInspectionHandler(TwinReadModel readModel, CaseSubjectLocks lock
 
     private boolean isAlertActive(TwinJobContext context) {
         String alert = context.text("alert");
-        return !alert.isEmpty()
-                && services.alerts().get(Actor.TWIN, alert).state() != AlertService.State.CLEARED;
+        return !alert.isEmpty() && services.alerts().get(Actor.TWIN, alert).state() != AlertService.State.CLEARED;
     }
 
     private ReadingWindow window(TwinJobContext context, CityEntity device) {

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.engine.TwinTopics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +12,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.chancery.features.city.api.CityCaseService;
-import org.chancery.features.city.api.CityCaseService.Job;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.NoQuorum;
 import org.chancery.engine.EngineException.NotCurrent;
 import org.chancery.engine.EngineException.UnknownOutcome;
+import org.chancery.engine.TwinTopics;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.api.CityCaseService.Job;
 import org.chancery.features.city.twin.TwinJournal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

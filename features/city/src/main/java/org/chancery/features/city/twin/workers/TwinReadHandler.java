@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.engine.TwinTopics;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Comparator;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.chancery.engine.TwinTopics;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.Job;
 import org.chancery.features.city.twin.CityEntity;

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.alerting;
 
-import org.chancery.ledger.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.Actor.TWIN;
@@ -22,9 +21,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.chancery.console.ManuallySetClock;
 import org.chancery.engine.Actor;
-import org.chancery.features.city.api.AlertService;
-import org.chancery.features.city.api.AlertService.Alert;
-import org.chancery.features.city.api.CityCaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
@@ -32,6 +28,9 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
+import org.chancery.features.city.api.AlertService;
+import org.chancery.features.city.api.AlertService.Alert;
+import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
@@ -43,6 +42,7 @@ import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinFixture;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.rdf.JenaKnowledgeGraph;
+import org.chancery.ledger.Sha256;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -155,7 +155,8 @@ class AlertRuleEngineTest {
         List<String> members = List.of(detector("failover"));
         String id = alerts.raise(
                 TWIN,
-                new AlertService.Breach("congestion", corridor, members, 2, 70, 35, Sha256.base64Url(""), "ctt", corridor));
+                new AlertService.Breach(
+                        "congestion", corridor, members, 2, 70, 35, Sha256.base64Url(""), "ctt", corridor));
         startRuleEngine();
         twin.becomeLeader();
         assertThat(awaitAlertWithCase(corridor).id()).isEqualTo(id);

@@ -1,7 +1,5 @@
 package org.chancery.features.city.twin.alerting;
 
-import org.chancery.engine.DecisionResult;
-import org.chancery.ledger.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,8 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.chancery.engine.DecisionResult;
 import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
 import org.chancery.engine.conformance.DmnDecision;
+import org.chancery.ledger.Sha256;
 
 /** Evaluates the bundled decision tables as the engine does. */
 final class AlertTablesFixture {

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.console.ManuallySetClock;
 import org.chancery.engine.Actor;
-import org.chancery.ledger.ClusterMessaging;
 import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinFixture;
 import org.chancery.features.city.twin.rdf.JenaKnowledgeGraph;
+import org.chancery.ledger.ClusterMessaging;
 
 /** A broker on the real journal, read model and shapes, with a clock set to noon and HTTP subscribers. */
 final class NgsiBrokerFixture implements AutoCloseable {

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.ledger.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.features.city.twin.workers.CityJobFixture.CORRIDOR;
@@ -19,26 +18,27 @@ import java.util.stream.Collectors;
 import org.chancery.console.ManuallySetClock;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
-import org.chancery.features.city.api.CityCaseService;
-import org.chancery.features.city.api.CityCaseService.Effect;
-import org.chancery.features.city.api.CityCaseService.Job;
-import org.chancery.features.city.api.CityServices;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.ledger.ConformanceChecker;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.api.CityCaseService.Effect;
+import org.chancery.features.city.api.CityCaseService.Job;
+import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.models.CityServiceBundles;
-import org.chancery.rules.TestCalendar;
 import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.features.city.twin.CaseArtifact;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.TwinEvent;
+import org.chancery.ledger.ConformanceChecker;
+import org.chancery.ledger.ConformanceFinding;
+import org.chancery.ledger.Sha256;
+import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -240,8 +240,8 @@ class CityCasesTest {
     }
 
     private static String storeEvidence(String evidence) {
-        city.twin.append(
-                new TwinEvent.DocumentStored(AlertEvidence.COLLECTION, Sha256.base64Url(evidence), Optional.of(evidence)));
+        city.twin.append(new TwinEvent.DocumentStored(
+                AlertEvidence.COLLECTION, Sha256.base64Url(evidence), Optional.of(evidence)));
         return Sha256.base64Url(evidence);
     }
 

@@ -1,7 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.engine.TwinTopics;
-import org.chancery.ledger.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.features.city.twin.workers.CityJobFixture.CORRIDOR;
 
@@ -15,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.chancery.console.ManuallySetClock;
+import org.chancery.engine.TwinTopics;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.api.CityCaseService.Job;
@@ -23,6 +22,7 @@ import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.IngestFault;
 import org.chancery.features.city.twin.ReadingQuality;
+import org.chancery.ledger.Sha256;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,8 +122,7 @@ class CityJobHandlersTest {
                 .containsAllEntriesOf(Map.of("household", true, "ailment", "none"))
                 .doesNotContainKey("place");
         Map<String, String> properties = Map.of("workerInputs", "subject", "workerResults", "energyQuality");
-        Job read =
-                new Job("job", TwinTopics.READ, "first", "step", Map.of("subject", meter.id()), properties);
+        Job read = new Job("job", TwinTopics.READ, "first", "step", Map.of("subject", meter.id()), properties);
         assertThat(new TwinReadHandler(city.twin::current).handle(read))
                 .isEqualTo(Map.of("energyQuality", new CityCaseService.PersonalValue("STUCK")));
     }

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.workers;
 
-import org.chancery.engine.TwinTopics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.InvocationHandler;
@@ -13,10 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
-import org.chancery.features.city.api.CityCaseService;
-import org.chancery.features.city.api.CityCaseService.Job;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.TwinTopics;
+import org.chancery.features.city.api.CityCaseService;
+import org.chancery.features.city.api.CityCaseService.Job;
 import org.chancery.features.city.twin.TwinJournal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.chancery.engine.CaseService.Status;
+import org.chancery.engine.gate.ParsedTransition;
 import org.chancery.features.reports.api.CaseHistory;
 import org.chancery.features.reports.api.CaseHistory.DecisionEvaluation;
 import org.chancery.features.reports.api.CaseHistory.Event;
 import org.chancery.features.reports.api.CaseHistory.EventType;
 import org.chancery.features.reports.api.CaseHistory.Step;
-import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.gate.ParsedTransition;
 
 /** Builds a case's history from its transitions, added in ledger order (docs/reference/records.md). */
 final class CaseHistoryBuilder {

@@ -4,10 +4,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.chancery.engine.Actor;
-import org.chancery.features.reports.api.CaseHistory;
 import org.chancery.engine.Engine;
-import org.chancery.features.reports.api.ProcessMiningService;
 import org.chancery.engine.routing.CrossShardService;
+import org.chancery.features.reports.api.CaseHistory;
+import org.chancery.features.reports.api.ProcessMiningService;
 
 /** Reads the case histories of all running shards in sequence. */
 public interface CrossShardProcessMiningService extends ProcessMiningService, CrossShardService {

@@ -4,9 +4,9 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.chancery.features.reports.api.StatisticsService.Period;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.reports.api.StatisticsService.Period;
 import org.chancery.features.reports.engine.statistics.StatisticsScope;
 
 /**

@@ -3,10 +3,10 @@ package org.chancery.features.reports.engine.processmining;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.features.reports.api.CaseHistory.Kind;
-import org.chancery.features.reports.api.CaseHistory.Step;
 import org.chancery.engine.model.ModelStep;
 import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.features.reports.api.CaseHistory.Kind;
+import org.chancery.features.reports.api.CaseHistory.Step;
 
 /**
  * The model information that records omit.

@@ -6,12 +6,12 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.reports.api.DurationHistogram;
 import org.chancery.features.reports.api.DurationHistogram.Bucket;
 import org.chancery.features.reports.api.StatisticsService.ClosedCases;
 import org.chancery.features.reports.api.StatisticsService.OpenCases;
 import org.chancery.features.reports.api.StatisticsService.Period;
-import org.chancery.engine.persistence.Jdbc;
 
 /** Counts cases by their status against the promised deadline, which the legal clock stores in {@code CH_CASE}. */
 record CaseStatisticsQuery(Connection connection, StatisticsScope scope) {

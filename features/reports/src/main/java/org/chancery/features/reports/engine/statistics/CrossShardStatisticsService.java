@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.features.reports.api.StatisticsService;
 import org.chancery.engine.routing.CrossShardService;
+import org.chancery.features.reports.api.StatisticsService;
 
 /** Aggregates the statistics of all running shards. */
 public interface CrossShardStatisticsService extends StatisticsService, CrossShardService {

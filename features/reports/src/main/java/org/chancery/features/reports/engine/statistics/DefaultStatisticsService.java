@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.features.reports.api.StatisticsService;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.ModelStep;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.features.reports.api.StatisticsService;
 
 /** Computes the statistics of one shard on demand. Nothing is cached, so they always match the rows. */
 public final class DefaultStatisticsService implements StatisticsService {

@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.persistence.CaseHistoryService;
+import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.reports.api.DurationHistogram;
 import org.chancery.features.reports.api.DurationHistogram.Bucket;
 import org.chancery.features.reports.api.StatisticsService.CurrentLoad;
 import org.chancery.features.reports.api.StatisticsService.Period;
 import org.chancery.features.reports.api.StatisticsService.Step;
-import org.chancery.engine.model.ModelStep;
-import org.chancery.engine.persistence.CaseHistoryService;
-import org.chancery.engine.persistence.Jdbc;
 import org.operaton.bpm.engine.impl.pvm.runtime.ActivityInstanceState;
 
 /**

@@ -13,12 +13,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.chancery.engine.gate.ParsedTransition;
 import org.chancery.features.reports.api.CaseHistory;
 import org.chancery.features.reports.api.CaseHistory.ActivityRun;
 import org.chancery.features.reports.api.CaseHistory.Kind;
 import org.chancery.features.reports.api.CaseHistory.Step;
 import org.chancery.features.reports.api.ProcessMiningService.Analysis;
-import org.chancery.engine.gate.ParsedTransition;
 import org.junit.jupiter.api.Test;
 
 /** Test records are comma-separated transitions, each with a type, an element and NAME=VALUE members. */
