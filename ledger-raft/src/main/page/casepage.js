@@ -17,7 +17,7 @@ const CLOSE = '</script>';
 
 const MAX_HISTORY = 1000;
 
-/** As the IANA names zones; version 1 of the page told none. */
+/** An IANA time zone name. */
 const ZONE = /^[A-Za-z0-9+\-_/:]{1,64}$/;
 
 const altered = (part, field = '') => ({ verdict: 'altered', part, field });
@@ -53,7 +53,7 @@ export function parseCase(block) {
     if (![address, deployment, key].every(isText) || !Array.isArray(receipts) || !receipts.every(isText)) {
       return undefined;
     }
-    if (v === 1 ? zone !== undefined : (v !== 2 && v !== 3) || !isText(zone) || !ZONE.test(zone)) return undefined;
+    if ((v !== 2 && v !== 3) || !isText(zone) || !ZONE.test(zone)) return undefined;
     if (v === 3 ? !isHistory(history) : history !== undefined) return undefined;
     if (!Object.entries(Object(files)).flat().every(isText)) return undefined;
     if (!/^https?:\/\/[^\s"<>\\^`{|}]{1,200}$/.test(address)) return undefined;

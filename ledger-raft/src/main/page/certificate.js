@@ -169,27 +169,17 @@ async function contradictsItself({ verdict, findings }) {
   if (verdict === 'FOLLOWED') return findings.length > 0;
   if (verdict !== 'RECORDED') return false;
   if (of('deviations').length === 0 || of('notJudged').length > 0) return true;
-  const recorded = marksByPlace(of('recorded'));
-  for (const one of of('deviations')) {
-    const marks = recorded.get(placeKey(String(one.leaf), one.element, one.code));
-    if (!marks || !(marks.has('') || marks.has(await markOf(one)))) return true;
-  }
+  const recorded = new Set(of('recorded').map(referenceOf));
+  for (const one of of('deviations')) if (!recorded.has(await identityOf(one))) return true;
   return false;
 }
 
-const placeKey = (leaf, element, code) => JSON.stringify([leaf, element, code]);
+/** Returns the values by which a recording refers to a deviation. */
+const identityOf = async (one) => JSON.stringify([String(one.leaf), one.element, one.code, await markOf(one)]);
 
-/** Which deviations were recorded: their marks, by their places; an empty mark, of before there were any, is every one's. */
-function marksByPlace(recorded) {
-  const marks = new Map();
-  for (const { element, details } of recorded) {
-    if (!details.has('of') || !details.has('what')) continue;
-    const key = placeKey(details.get('of'), element, details.get('what'));
-    if (!marks.has(key)) marks.set(key, new Set());
-    marks.get(key).add(details.get('mark') ?? '');
-  }
-  return marks;
-}
+/** Returns the identity that a recording refers to. A missing value becomes null and matches no deviation. */
+const referenceOf = ({ element, details }) =>
+  JSON.stringify([details.get('of'), element, details.get('what'), details.get('mark')]);
 
 /** As org.chancery.ledger.FindingFingerprint describes it. */
 async function markOf({ step, details }) {

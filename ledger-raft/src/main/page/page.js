@@ -19,8 +19,7 @@ export class CasePage {
     this.language = navigator.languages.some((each) => each.startsWith('zh')) ? 'zh-CN' : 'en';
     const data = parseCase(block);
     this.trusted = data?.key ?? '';
-    // pages of version 1 do not say; the reader's own is named then
-    this.zone = data?.zone ? knownZone(data.zone) : undefined;
+    this.zone = data ? knownZone(data.zone) : undefined;
   }
 
   async show() {

@@ -259,5 +259,9 @@ final class ForgedCertificates {
                 .replaceFirst("\"details\":\\{[^}]*}", "\"details\":[\"x\"]")
                 .replaceFirst("\"mark\":\"[^\"]*\"", "\"mark\":\"" + FindingFingerprint.of(2, Map.of("0", "x")) + "\"");
         add("details without names", 0, file(sign(genuine.court, listed), sign(genuine.audit, listed)));
+        String unmarked = json("recorded", 9).replaceFirst("\"mark\":\"[^\"]*\",", "");
+        add("a recording without a mark", 1, file(sign(genuine.court, unmarked), sign(genuine.audit, unmarked)));
+        String empty = json("recorded", 9).replaceFirst("\"mark\":\"[^\"]*\"", "\"mark\":\"\"");
+        add("a recording with an empty mark", 1, file(sign(genuine.court, empty), sign(genuine.audit, empty)));
     }
 }

@@ -329,7 +329,17 @@ final class ForgedReceipts {
             addPage("added x" + file, base, new CaseProofPage(receipts, page.deployment(), files), key);
         }
         addHtmlEdits(base, html);
+        addVersionEdits(base, html.substring(block, end));
         addFullyForgedPages(base);
+    }
+
+    private void addVersionEdits(int base, String block) {
+        String json = new String(Base64.getDecoder().decode(block), StandardCharsets.UTF_8);
+        String start = json.substring(0, json.lastIndexOf("\"v\":2,\"zone\":"));
+        for (String end : List.of("\"v\":1}", "\"v\":1,\"zone\":\"UTC\"}", "\"v\":2}")) {
+            String forged = Base64.getEncoder().encodeToString(utf8(start + end));
+            replace("page data ending in " + end, base, block, forged);
+        }
     }
 
     private void addPage(String name, int base, CaseProofPage page, String key) {
