@@ -61,8 +61,8 @@
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.11.3</axe.version>
 
-    <!-- The three Vaadin parts stand at different versions because no single release resolves whole;
-         collapse them into one as soon as one does (ADR 0003). -->
+    <!-- The three Vaadin components have different versions because no single release resolves completely. Use one
+         version as soon as one does (ADR 0003). -->
     <vaadin.spring.version>25.2.5</vaadin.spring.version>
     <vaadin.flow.version>25.2.6</vaadin.flow.version>
     <vaadin.components.version>25.2.2</vaadin.components.version>
@@ -73,11 +73,11 @@
     <test.pages/>
     <!-- Each short test JVM loads tens of thousands of classes. DistributionIT runs the product with verification. -->
     <test.classes>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.classes>
-    <!-- ./chancery test names one in memory where there is room. -->
+    <!-- ./chancery test uses an in-memory directory if there is enough space. -->
     <test.folder>${java.io.tmpdir}</test.folder>
-    <!-- JVMs that share the classes of a module: one for each of the two cores that the suite is made for. -->
+    <!-- Test JVMs per module. The suite is designed for two cores. -->
     <test.forks>2</test.forks>
-    <!-- Stretching the random passwords of throwaway key files took a quarter of the time of tests that start nodes. -->
+    <!-- Key derivation for temporary key stores took a quarter of the time of tests that start nodes. -->
     <test.keys>-Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1</test.keys>
     <!-- Which tests run, as a JUnit tag expression. This is the fast tier; the suite profiles below change it. -->
     <test.tags>!(browser | accessibility | postgres | cluster | faults | interop | benchmark)</test.tags>
@@ -394,7 +394,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- A JVM touches gigabytes for the first time, which is dear page by page, above all in a virtual machine. -->
+      <!-- Each JVM touches gigabytes of new memory, and page faults are expensive, especially in a virtual machine. -->
       <id>linux</id>
       <activation>
         <os>

@@ -17,7 +17,7 @@
       <artifactId>process-models</artifactId>
     </dependency>
     <dependency>
-      <!-- The benchmarks use the test fixtures in org.chancery.engine.fixtures. -->
+      <!-- The benchmarks use the engine's test fixtures. -->
       <groupId>org.chancery</groupId>
       <artifactId>bpm-engine</artifactId>
       <type>test-jar</type>

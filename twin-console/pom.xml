@@ -25,7 +25,7 @@
       <artifactId>spring-boot-starter-security</artifactId>
     </dependency>
     <dependency>
-      <!-- OpenID Connect (ADR 0038); Apache-2.0, as the next two -->
+      <!-- OpenID Connect (ADR 0038); Apache-2.0, like the next two -->
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-oauth2-client</artifactId>
     </dependency>
@@ -34,7 +34,7 @@
       <artifactId>spring-security-oauth2-jose</artifactId>
     </dependency>
     <dependency>
-      <!-- checks passkeys -->
+      <!-- Verifies passkeys -->
       <groupId>com.webauthn4j</groupId>
       <artifactId>webauthn4j-core</artifactId>
       <version>0.31.9.RELEASE</version>
@@ -44,7 +44,7 @@
       <artifactId>spring-boot-starter-actuator</artifactId>
     </dependency>
     <dependency>
-      <!-- writes the figures as Prometheus reads them; Apache-2.0 -->
+      <!-- Exports metrics in the Prometheus format; Apache-2.0 -->
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
       <scope>runtime</scope>
@@ -61,7 +61,7 @@
       <artifactId>angus-mail</artifactId>
     </dependency>
     <dependency>
-      <!-- another hand's mail server; Apache-2.0 -->
+      <!-- An independent mail server; Apache-2.0 -->
       <groupId>com.icegreen</groupId>
       <artifactId>greenmail</artifactId>
       <version>2.1.13</version>
@@ -129,7 +129,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- the parent gives every module a logger for its tests; the application needs one when it runs -->
+      <!-- The parent gives the logger test scope, but the application needs it at run time -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
@@ -157,14 +157,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- must work against /engine-rest as it is; Apache-2.0 -->
+      <!-- Must work unmodified against /engine-rest; Apache-2.0 -->
       <groupId>org.camunda.bpm</groupId>
       <artifactId>camunda-external-task-client</artifactId>
       <version>7.24.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- another hand's reader for the QR codes of pages; Apache-2.0 -->
+      <!-- An independent decoder for the QR codes of proof pages; Apache-2.0 -->
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>
       <version>3.5.4</version>

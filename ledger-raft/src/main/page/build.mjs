@@ -3,9 +3,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { build } from 'esbuild';
 
 /*
- * Makes verify.js and, with it, page.html: the shell of every page of a case. Both are committed, so that building and
- * testing need no Node; a test compares what the shell holds with the script. The content policy lets exactly this
- * script and this style run, and nothing be fetched.
+ * Builds verify.js and page.html, the template of every proof page. Both are committed, so the Maven build and tests
+ * need no Node; a test checks that the template contains the script. The content security policy allows only this
+ * script and style, and no network requests.
  */
 
 const out = new URL('../resources/org/chancery/ledger/page/', import.meta.url);
@@ -33,7 +33,7 @@ const shell = readFileSync(new URL('shell.html', import.meta.url), 'utf8')
 
 writeFileSync(new URL('verify.js', out), script);
 writeFileSync(new URL('page.html', out), shell);
-// Pages of earlier versions stay in people's hands: their hashes are kept.
+// Keep earlier hashes, so that pages already issued remain valid.
 const list = new URL('pages.txt', out);
 const known = readFileSync(list, 'utf8').split('\n').filter(Boolean);
 const own = createHash('sha256').update(shell).digest('hex');

@@ -1,4 +1,4 @@
-/* Bytes and their one written form; every other form of the same value is refused. */
+/* Canonical encodings of bytes, numbers and text. Non-canonical input is rejected. */
 
 const encoder = new TextEncoder();
 
@@ -22,7 +22,7 @@ export function base64(bytes) {
 /** RFC 4648 §5 without padding. */
 export const base64url = (bytes) => base64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 
-/** Padded and with unused bits zero, or undefined. */
+/** Decodes base64; undefined unless it is padded and its unused bits are zero. */
 export function fromBase64(text) {
   if (typeof text !== 'string' || !/^[A-Za-z0-9+/]*={0,2}$/.test(text)) return undefined;
   try {
@@ -43,7 +43,7 @@ export const saltOf = (text) => ofLength(text, 16);
 /** ASCII decimal without leading zeroes, below 10^18. */
 export const numberOf = (text) => (/^(0|[1-9][0-9]{0,17})$/.test(text) ? BigInt(text) : undefined);
 
-/** UTF-8 as it stands, or undefined. */
+/** Decodes UTF-8 without normalisation; undefined if it is invalid. */
 export function textOf(bytes) {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
@@ -52,17 +52,17 @@ export function textOf(bytes) {
   }
 }
 
-/** A text that has bytes in UTF-8: half a surrogate pair, which JSON can escape, has none. */
+/** Whether a value is a string that UTF-8 can encode. A lone surrogate, which JSON can escape, is not. */
 export const isText = (value) => typeof value === 'string' && !/\p{Surrogate}/u.test(value);
 
-/** Lines of a file that people write, without those that say nothing. A mark of byte order is no space. */
+/** Returns the lines of a hand-written file, without blanks and comments. A byte order mark is not whitespace. */
 export const linesOf = (text) =>
   text
     .split(/\r\n|\r|\n/)
     .map((line) => line.replace(/^[ \t]+|[ \t]+$/g, ''))
     .filter((line) => line && !line.startsWith('#'));
 
-/** A text that does not have its format. */
+/** A format error. */
 export class Malformed extends Error {
   constructor(line, flaw) {
     super(`line ${line}: ${flaw}`);

@@ -7,8 +7,8 @@ import { keysFor } from './siblings.js';
 import { commitments } from './values.js';
 
 /*
- * A page of a case: receipts of all its records and the files of its model, in one block of base64. Around it stands
- * the same text in every page of one version of this program; whoever changed that would change what the page shows.
+ * Verifies a proof page: one base64 block with the receipts of a case's records and its model files. The surrounding
+ * template is the same for all pages of a release. It is checked too, because it controls what the page shows.
  */
 
 const MAX_BYTES = 16 * 1024 * 1024;
@@ -23,12 +23,12 @@ const ZONE = /^[A-Za-z0-9+\-_/:]{1,64}$/;
 const altered = (part, field = '') => ({ verdict: 'altered', part, field });
 const malformed = { verdict: 'malformed', line: 1, flaw: 'NOT_A_PAGE' };
 
-/** Whether a file is meant to be a page and not a receipt. */
+/** Whether a file looks like a proof page rather than a receipt. */
 export const isPage = (file) => /^\s*<!doctype html>/i.test(textOf(file.slice(0, 100)) ?? '');
 
 /**
  * @param {Uint8Array} file the whole page
- * @param {string[]} shells SHA-256, in hex, of what stands around the block in each version of this program
+ * @param {string[]} shells hex SHA-256 of each release's template
  */
 export async function verifyPage(file, trust, shells) {
   const text = file.length > MAX_BYTES ? undefined : textOf(file);
@@ -40,10 +40,10 @@ export async function verifyPage(file, trust, shells) {
   return found.verdict === 'valid' && !shells.includes(shell) ? altered('PAGE') : found;
 }
 
-/** What had become of the log's keys when the page was made: receipts, as log.keys has them. */
+/** The key history when the page was created: a list of receipts, as in log.keys. */
 const isHistory = (told) => Array.isArray(told) && told.length > 0 && told.length < MAX_HISTORY && told.every(isText);
 
-/** The members of a page's block, or undefined. */
+/** Parses a page's data block; undefined if it is malformed. */
 export function parseCase(block) {
   const bytes = fromBase64(block);
   const text = bytes && textOf(bytes);
@@ -58,7 +58,7 @@ export function parseCase(block) {
     if (!Object.entries(Object(files)).flat().every(isText)) return undefined;
     if (!/^https?:\/\/[^\s"<>\\^`{|}]{1,200}$/.test(address)) return undefined;
     const named = Object.keys(files).sort().map((name) => [name, files[name]]);
-    // written by hand: an object of JavaScript has names like 7 first, whatever the order
+    // serialised manually, because JavaScript objects put integer-like keys first
     const written = named.map((file) => file.map((each) => JSON.stringify(each)).join(':')).join(',');
     const [before, after] = [{ address, deployment }, { history, key, receipts, v, zone }].map((each) => JSON.stringify(each));
     const canonical = `${before.slice(0, -1)},"files":{${written}},${after.slice(1)}`;
@@ -93,8 +93,8 @@ export async function verifyCase(block, given) {
 }
 
 /**
- * Whether this is the key that counts among those that signed. Who trusts no Ed25519 key of the log cannot tell that of
- * one; then it must have signed all the same.
+ * Whether this is the checkpoint's primary signing key. If no Ed25519 key of the log is trusted, that cannot be decided
+ * for an Ed25519 key, but it must still have signed.
  */
 async function isSigner(text, { key, receipt }) {
   if (key.sources.some((known) => known.text === text)) return true;
@@ -102,7 +102,7 @@ async function isSigner(text, { key, receipt }) {
   return named !== undefined && (await signedByLog(receipt.checkpoint, await keysFor([named], receipt.checkpoint.origin), new Map())).keys !== undefined;
 }
 
-/** The case's pseudonym, if all records concern it, stand in their order and lie in one log. */
+/** Returns the case's pseudonym if all records belong to the case, are in order and come from one log. */
 function oneCase(steps) {
   const { case: subject } = membersOf(steps[0].receipt);
   const concerns = ({ receipt }) => {

@@ -6,7 +6,7 @@ import { membersOf } from './receipt.js';
 import { Titles } from './titles.js';
 import { isSealed, ValueWords } from './valuewords.js';
 
-/** What a process operator does to a case, each time on a ground. */
+/** Process operators' interventions, each of which has a reason. */
 const ORDERS = new Set([
   'retried',
   'edited',
@@ -18,7 +18,7 @@ const ORDERS = new Set([
   'batch-item-failed',
 ]);
 
-/* A proven case in words: what was entered and decided, and every step. Labels come from the deployed files. */
+/* Renders a verified case: its input, decisions and steps. Labels come from the deployed files. */
 
 export class CaseReport {
   constructor(found, report, language) {
@@ -27,7 +27,7 @@ export class CaseReport {
     this.words = new ValueWords(report, this.titles);
   }
 
-  /** Each record with its entry, and those of its transitions that are of this case. */
+  /** Returns each record with its index and its transitions for this case. */
   records() {
     return this.found.steps.map(({ receipt }) => {
       const record = membersOf(receipt);
@@ -36,14 +36,14 @@ export class CaseReport {
     });
   }
 
-  /** Transitions of this case with their record and entry. */
+  /** Returns this case's transitions, each with its time, organisation and record index. */
   transitions() {
     return this.records().flatMap(({ transitions, time, org, index }) =>
       transitions.map((each) => ({ ...each, time: each.at ?? time, org, index })),
     );
   }
 
-  /** All that a page says of a case above its entries. */
+  /** Renders everything above the list of entries. */
   body() {
     return [this.heading(), ...this.fields(), ...clockReport(this), ...this.steps()];
   }
@@ -51,7 +51,7 @@ export class CaseReport {
   heading() {
     const { say, found } = this;
     const record = membersOf(found.steps[0].receipt);
-    // one that was replaced since is told as it is now
+    // a superseded status is replaced by the current one
     const status = found.status ?? this.transitions().findLast((each) => each.type === 'status')?.facts?.status;
     return facts([
       [say('page.status'), status ? this.report.status(status) : say('value.none')],
@@ -115,7 +115,7 @@ export class CaseReport {
     return this.titles.element(id) ?? id ?? '–';
   }
 
-  /** A code in words; itself if there are none. */
+  /** Returns the label of a code, or the code if it has none. */
   coded(kind, name) {
     const key = `${kind}.${name}`;
     return this.say(key) === key ? String(name ?? '–') : this.say(key);
@@ -139,7 +139,7 @@ export class CaseReport {
       .join(this.say('list.and'));
   }
 
-  /** Every entry with its record and proof, folded up. */
+  /** Renders every entry with its record and proof, collapsed. */
   entries() {
     const { say, report, found } = this;
     const all = found.steps.map((step) =>

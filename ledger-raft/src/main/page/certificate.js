@@ -5,8 +5,8 @@ import { isSigned, sha256 } from './primitives.js';
 import { covers } from './siblings.js';
 
 /*
- * Certificates of a case, as org.chancery.ledger.verify.CaseCertificateNote describes them, held against a sealing policy
- * as CaseCertificateVerifier there does it.
+ * Verifies case certificates (see CaseCertificateNote) against a certification policy. Must match
+ * CaseCertificateVerifier.
  */
 
 const FIRST_LINE = 'chancery case certificate v1';
@@ -19,7 +19,7 @@ const KINDS = ['deviations', 'recorded', 'notJudged'];
 /** Whether a file claims to hold certificates. */
 export const isCertificate = (file) => textOf(file.slice(0, FIRST_LINE.length + 1)) === `${FIRST_LINE}\n`;
 
-/** Members of a kind; whatever stands where something else should makes the certificate none. */
+/** Rejects the certificate unless the condition holds, for example if a member has the wrong type. */
 function insist(held) {
   if (!held) throw new Malformed(3, 'NOT_A_CERTIFICATE');
 }
@@ -89,7 +89,7 @@ function parseOne(written) {
   return { note, at, ...stated(objectIn(lines[2])) };
 }
 
-/** The certificates of a file, which has one form only. */
+/** Parses a file of certificates, which must be canonical. */
 function parse(file) {
   if (file.length > MAX_BYTES) throw new Malformed(1, 'TOO_LONG');
   const written = textOf(file);
@@ -113,14 +113,14 @@ function parse(file) {
   return all;
 }
 
-/** Whether this judge, and nobody else, signed a certificate. */
+/** Whether this witness is the certificate's only signer. */
 async function isSignedBy({ note }, { key }) {
   const [line] = note.signatures;
   const named = note.signatures.length === 1 && made(key, line);
   return named && (await isSigned(key.bytes, bytesOf(note.signed), line.bytes, key.algorithm));
 }
 
-/** The judge of the policy who signed it; undefined if none of them did. */
+/** Returns the policy's witness that signed the certificate, or undefined. */
 async function signerOf(certificate, { judges }) {
   for (const judge of judges) if (await isSignedBy(certificate, judge)) return judge;
   return undefined;
@@ -129,7 +129,7 @@ async function signerOf(certificate, { judges }) {
 /**
  * @param {Uint8Array} file bytes of a .certificate file
  * @param policy see sealpolicy.js
- * @returns {Promise<{verdict: 'sealed'|'open'|'altered'|'unknown'|'mixed'|'malformed'}>} with what is known besides
+ * @returns {Promise<{verdict: 'sealed'|'open'|'altered'|'unknown'|'mixed'|'malformed'}>} the verdict and its details
  */
 export async function verifyCertificates(file, policy) {
   let all;
@@ -145,7 +145,7 @@ export async function verifyCertificates(file, policy) {
   for (const one of all) {
     one.judge = await signerOf(one, policy);
     const [line] = one.note.signatures;
-    // what a judge signed about another log is genuine, but nobody's word on this one
+    // a certificate for another log is genuine, but not valid for this one
     if (one.judge && one.origin !== origin) return { verdict: 'unknown', signer: line.name };
     if (!one.judge) {
       const known = policy.judges.some(({ key }) => made(key, line));
@@ -163,7 +163,7 @@ export async function verifyCertificates(file, policy) {
   return { ...sealing(standing, policy), certificates: all, last, policy };
 }
 
-/** Whether it seals what its own findings do not allow to seal. */
+/** Whether the verdict certifies the case although the certificate's own findings rule that out. */
 async function contradictsItself({ verdict, findings }) {
   const of = (kind) => findings.filter((one) => one.kind === kind);
   if (verdict === 'FOLLOWED') return findings.length > 0;
@@ -181,7 +181,7 @@ const identityOf = async (one) => JSON.stringify([String(one.leaf), one.element,
 const referenceOf = ({ element, details }) =>
   JSON.stringify([details.get('of'), element, details.get('what'), details.get('mark')]);
 
-/** As org.chancery.ledger.FindingFingerprint describes it. */
+/** Computes a finding's mark as FindingFingerprint does. */
 async function markOf({ step, details }) {
   const told = [...details].sort(([one], [other]) => (one < other ? -1 : 1));
   const framed = [String(step), ...told.flat()].map((each) => `${bytesOf(each).length}:${each},`);
@@ -189,8 +189,8 @@ async function markOf({ step, details }) {
 }
 
 /**
- * What the certificates that cover the case's last entry come to. One that saw a deviation is not outvoted. Keys of one name
- * are those of one witness, which has changed its key: of what it signed with any of them the newest counts.
+ * Combines the certificates that cover the case's last entry. A reported deviation cannot be outvoted. Keys with the
+ * same name belong to one witness that has rotated its key; only its newest certificate counts.
  */
 function sealing(standing, { needed }) {
   const byTime = [...standing].sort((one, other) => Date.parse(one.at) - Date.parse(other.at));

@@ -2,11 +2,11 @@ import { code, facts, make, notice } from './dom.js';
 import { findingTitle, sentence } from './findingwords.js';
 import { computedBy } from './primitives.js';
 
-/* What certificates of a case come to, in words: sealed or not, what each judge states, what was found, whose keys. */
+/* Renders case certificates: the overall result, each witness's statement, the findings and the keys. */
 
-/** More would bury the rest of the page; the file has them all. */
+/** Limits the findings shown, to keep the page readable. The file has them all. */
 const SHOWN = 100;
-/** Longer than any name, and than any sentence that a witness makes. */
+/** Longer than any genuine name or witness message. */
 const NAME = 300;
 const REASON = 2000;
 
@@ -14,9 +14,9 @@ const brief = (text, most = NAME) => (text.length > most ? `${text.slice(0, most
 
 export class CertificateReport {
   /**
-   * @param found what verifyCertificates found
-   * @param titles what the case's model calls its elements; untitled if it is not known
-   * @param {string} from where the sealing policy came from: 'address', 'file' or 'typed'
+   * @param found the result of verifyCertificates
+   * @param titles element labels from the case's model; empty if the model is unknown
+   * @param {string} from the source of the certification policy: 'address', 'file' or 'typed'
    */
   constructor(found, report, language, titles, from) {
     Object.assign(this, { found, report, language, titles, from, say: report.say });
@@ -85,7 +85,7 @@ export class CertificateReport {
     return [make('h2', { textContent: say('certificate.judges') }), list];
   }
 
-  /** What one judge states: followed which model, or where it left it first. */
+  /** Renders one witness's statement: the model that the case followed, or its first deviation. */
   verdict({ verdict, process, version, findings }) {
     const { say } = this;
     const name = this.titles.service ?? this.titles.element(process) ?? brief(process ?? '–');
@@ -116,7 +116,7 @@ export class CertificateReport {
     ];
   }
 
-  /** One finding: what it is, where, in a sentence, and as it was signed. */
+  /** Renders one finding: its kind, location, message and signed text. */
   finding(finding) {
     const { kind, element, reason } = finding;
     const what = this.say(`certificate.finding.${kind}`);
@@ -129,7 +129,7 @@ export class CertificateReport {
     ]);
   }
 
-  /** A reason that is not said in our words is in English, and shown as far as it is no flood. */
+  /** A reason that cannot be localised is shown in English, truncated if it is too long. */
   sentence(finding) {
     const pieces = sentence(this.language, finding);
     if (finding.reason.length > REASON) return [make('span', { textContent: this.say('certificate.finding.long') })];
@@ -138,7 +138,7 @@ export class CertificateReport {
       : this.named(pieces);
   }
 
-  /** Names for ids; the id as title. A person is somebody of their organisation. */
+  /** Replaces ids with labels and keeps the id as a tooltip. A person is described by their organisation. */
   named(pieces) {
     const persons = new Set();
     return pieces.flatMap((piece) => {
@@ -169,7 +169,7 @@ export class CertificateReport {
     return words.startsWith('role.') ? code : words;
   }
 
-  /** Written as organisation, space and role. */
+  /** The format is the organisation, a space and the role. */
   officer(written) {
     const [, org, role] = /^([^ ]+) (.+)$/.exec(written) ?? [];
     return org === undefined ? undefined : this.say('officer', this.report.organisation(org), this.role(role));
@@ -187,7 +187,7 @@ export class CertificateReport {
     return make('span', { textContent, title: brief(value) });
   }
 
-  /** Whose keys the signatures were held against, and who says so. */
+  /** Renders the keys used for verification and their source. */
   keys() {
     const { say, found, from } = this;
     const rows = found.policy.judges.map(({ label, key }) => {

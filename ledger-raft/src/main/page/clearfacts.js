@@ -1,7 +1,7 @@
 import { Written } from './json.js';
 import { membersOf } from './receipt.js';
 
-/* What a record states in clear besides its steps: facts that the process calls public, and what decisions rested on. */
+/* Extracts a record's plaintext values: the facts that the process declares public, and the basis of decisions. */
 
 const isObject = (value) =>
   value !== null && typeof value === 'object' && !Array.isArray(value) && !(value instanceof Written);
@@ -13,7 +13,7 @@ export function clearFacts(receipt) {
     ...named(KINDS[each.type] ?? 'field', each.facts),
     ...(isObject(each.decision) ? decided(each.decision) : []),
   ]);
-  // a fact that nothing changed is told again at every gateway
+  // every gateway records its facts again, even if they are unchanged
   const last = new Map();
   return all.filter(({ kind, name, value }) => {
     const [key, told] = [`${kind}.${name}`, JSON.stringify(value)];

@@ -1,7 +1,7 @@
 import { code, facts, make, notice } from './dom.js';
 import { ToldClock } from './toldclock.js';
 
-/* The deadlines of a case, counted again from the records of its page. */
+/* Renders a case's deadlines, recomputed from the records in its proof page. */
 
 /**
  * @param {import('./casereport.js').CaseReport} told
@@ -16,7 +16,7 @@ export function clockReport(told) {
     objected.length > 0
       ? notice('problem', say('clock.wrong'), say('clock.wrong.text', objected.map(({ index }) => index).join(say('list.and'))))
       : make('p', { textContent: say('clock.follows') });
-  verdict.removeAttribute('data-verdict'); // that is said of the proofs, which hold whatever the office has counted
+  verdict.removeAttribute('data-verdict'); // the verdict refers to the proofs, which are valid even if the office miscalculated
   const counted = clock.dates ? [facts([...dates(clock, told), ...calendar(clock.lastDates, say)])] : [];
   return [make('section', { className: 'recount' }, [make('h2', { textContent: say('clock') }), verdict, ...counted])];
 }

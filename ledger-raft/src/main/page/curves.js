@@ -4,8 +4,8 @@ import { bytesOf, hex, joined, same } from './bytes.js';
 import { sm3 } from './sm3.js';
 
 /*
- * The two curves of 256 bits on which logs sign besides Ed25519. Signatures are DER, in their shortest form; on P-256
- * only those with s in the lower half count: the other one could be written by anybody.
+ * P-256 and SM2, with which logs can sign in addition to Ed25519. Signatures must be minimal DER. P-256 accepts only
+ * low-s signatures, because anyone can derive the high-s form.
  */
 
 // SP 800-186 §3.2.1.3
@@ -35,13 +35,13 @@ const SM2 = weierstrass(SM2_CURVE);
 // GM/T 0009-2012, 10
 const IDENTITY = bytesOf('1234567812345678');
 
-/** SubjectPublicKeyInfo before the 65 bytes of a point of P-256, RFC 5480 §2. */
+/** The SubjectPublicKeyInfo prefix of a 65-byte P-256 point, RFC 5480 §2. */
 const SPKI = Uint8Array.from([
   0x30, 0x59, 0x30, 0x13, 0x06, 0x07, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x02, 0x01, 0x06, 0x08, 0x2a, 0x86, 0x48, 0xce, 0x3d,
   0x03, 0x01, 0x07, 0x03, 0x42, 0x00,
 ]);
 
-/** The point of 65 bytes, 0x04, x and y; undefined if it is none of the curve. */
+/** Decodes a 65-byte point (0x04, x, y); undefined if it is not on the curve. */
 function pointOf(curve, bytes) {
   if (bytes.length !== 65 || bytes[0] !== 4) return undefined;
   try {
@@ -60,7 +60,7 @@ export const isSm2Key = (bytes) => pointOf(SM2, bytes) !== undefined;
 const numberOf = (bytes) => BigInt(`0x${hex(bytes)}`);
 const bytes32 = (number) => Uint8Array.from(number.toString(16).padStart(64, '0').match(/../g), (pair) => parseInt(pair, 16));
 
-/** r and s out of DER, both from 1 to n - 1; undefined if they are written in any longer form. */
+/** Decodes r and s, both from 1 to n - 1; undefined if the DER is not minimal. */
 function numbersOf(der, n) {
   if (der.length < 8 || der[0] !== 0x30 || der[1] !== der.length - 2) return undefined;
   const numbers = [];
@@ -76,7 +76,7 @@ function numbersOf(der, n) {
   return numbers.length === 2 && numbers.every((each) => each > 0n && each < n) ? numbers : undefined;
 }
 
-/** r and s as 64 bytes, which is what browsers take; undefined if the signature is not in its only form. */
+/** Returns r and s as the 64 bytes that WebCrypto expects; undefined if the signature is not canonical. */
 export function plainP256(der) {
   const { n } = P256.CURVE();
   const [r, s] = numbersOf(der, n) ?? [];

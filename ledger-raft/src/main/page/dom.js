@@ -1,9 +1,9 @@
-/* Small helps for building the page; nothing is ever set as HTML. */
+/* DOM helpers. Text is never inserted as HTML. */
 
-/* What nobody sees and what changes what is seen, as org.chancery.ledger.TextSanitizer has it; line breaks stay. */
+/* Invisible characters that can alter the display, as in TextSanitizer. Line breaks are kept. */
 const HIDES = /(?!\n)[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 
-/** Text that others wrote, as it may stand beside ours: what turns the direction of writing stands as its code. */
+/** Escapes invisible characters in untrusted text, such as bidirectional overrides. */
 export const harmless = (text) => text.replace(HIDES, (c) => `\\u${c.codePointAt(0).toString(16).padStart(4, '0')}`);
 
 const SAID = ['textContent', 'title'];
@@ -15,7 +15,7 @@ export function make(tag, properties = {}, children = []) {
   return element;
 }
 
-/** Words of one language with values put in, each in its own place and whatever it looks like. */
+/** Returns a message formatter for one language. Arguments are inserted literally, in a single pass. */
 export const saying = (words) => (key, ...values) =>
   (words[key] ?? key).replace(/\{(\d)\}/g, (place, i) => values[i] ?? place);
 
@@ -28,7 +28,7 @@ export function notice(kind, title, ...texts) {
   return box;
 }
 
-/** What only programs and specialists read. */
+/** Renders a technical value. */
 export const code = (text) => make('code', { textContent: text });
 
 /** @param {[string|Node, string|Node][]} entries name and value */
@@ -41,7 +41,7 @@ export function facts(entries) {
   return list;
 }
 
-/** @param named whether the zone is named with the time */
+/** @param named whether to include the time zone's name */
 export const moment = (time, locale, zone, named = false) =>
   new Intl.DateTimeFormat(locale, {
     year: 'numeric',
@@ -55,14 +55,14 @@ export const moment = (time, locale, zone, named = false) =>
     timeZoneName: named ? 'long' : undefined,
   }).format(new Date(time));
 
-/** The zone as people call it, and as the IANA does. */
+/** Returns the zone's display name and IANA id. */
 export function zoneName(time, locale, zone) {
   const format = new Intl.DateTimeFormat(locale, { timeZone: zone, timeZoneName: 'long' });
   const name = format.formatToParts(new Date(time)).find(({ type }) => type === 'timeZoneName').value;
   return `${name} (${format.resolvedOptions().timeZone})`;
 }
 
-/** UTC if this browser does not know the zone: whatever is shown names its zone. */
+/** Falls back to UTC if the browser does not know the zone. This is safe because the zone is always displayed. */
 export function knownZone(zone) {
   try {
     return new Intl.DateTimeFormat('en', { timeZone: zone }).resolvedOptions().timeZone;

@@ -16,7 +16,7 @@ import { WORDS } from './words.js';
 
 const MAX_BYTES = 16 * 1024 * 1024;
 
-/** Takes receipts and pages of cases and says, computed in this browser, whether they hold. */
+/** The custom element that verifies receipts and proof pages in the browser. */
 export class ChanceryVerify extends HTMLElement {
   connectedCallback() {
     if (this.say) return;
@@ -26,7 +26,7 @@ export class ChanceryVerify extends HTMLElement {
     const zone = this.hasAttribute('zone') ? knownZone(this.getAttribute('zone')) : undefined;
     this.report = new Report(this.say, this.language === 'en' ? 'en-GB' : 'zh-CN', zone);
     this.seal = new SealBox(this.say, () => this.check());
-    // what is read aloud is the verdict; keys and proofs are there to be gone through
+    // screen readers announce only the verdict, not the keys and proofs
     this.verdict = make('div', { className: 'verdict', ariaLive: 'polite' });
     this.details = make('div', {});
     this.answer = make('div', { className: 'verify-answer' }, [this.verdict, this.details]);
@@ -72,7 +72,7 @@ export class ChanceryVerify extends HTMLElement {
     ]);
   }
 
-  /** The log's key and what pages of this program look like, from this address. */
+  /** Fetches the log's keys and the template hashes from the server. */
   async fetchKeys() {
     const addresses = ['log.policy', 'console/verify-pages.txt', 'log.keys', 'officers.vkey'];
     const [key, shells, history, officers] = await Promise.all(addresses.map(fetched));
@@ -94,13 +94,13 @@ export class ChanceryVerify extends HTMLElement {
     );
     if (taking !== this.taking) return;
     const about = read.filter((file) => !this.isTrust(file));
-    // who is trusted changed: what was answered before is asked anew
+    // the trusted keys changed, so repeat the last verification
     if (about.length > 0) this.files = about;
     if (this.files) await this.check();
     else this.show(++this.run, ...this.about());
   }
 
-  /** Whether a file says whom to trust; from then on it does. */
+  /** Applies a file if it contains trust settings, and returns whether it did. */
   isTrust({ name, bytes }) {
     const text = textOf(bytes);
     if (isHistory(bytes)) this.ownHistory = text;
@@ -112,8 +112,8 @@ export class ChanceryVerify extends HTMLElement {
   }
 
   /**
-   * Whom the box names, in the light of a history of keys, and of who may order what it tells: as chosen, or as this
-   * address has them. Undefined if one of them cannot be had or read: it may tell that a key ended.
+   * Returns the trusted keys from the input field, with the key history and officers applied. Those come from chosen
+   * files, or else from the server. Undefined if one is unavailable or unreadable, since it may revoke a key.
    */
   async trusted() {
     const history = this.ownHistory ?? this.history;
@@ -149,15 +149,15 @@ export class ChanceryVerify extends HTMLElement {
     return make('p', { className: 'hint', textContent: this.say(key, ...values) });
   }
 
-  /** Of which file an answer speaks, and which others had a say in it. */
+  /** Names the file that a result refers to, and the other files that affected it. */
   about(name) {
     const given = this.trustFiles ? [this.hint('key.files.taken', this.trustFiles.join(this.say('list.and')))] : [];
     return [...(name === undefined ? [] : [this.hint('file', name)]), ...given];
   }
 
   /**
-   * @param {string} [name] of the file, if it is one
-   * @param {boolean} [printed] whether a QR code led here
+   * @param {string} [name] the file name, if any
+   * @param {boolean} [printed] whether the page was opened from a QR code
    */
   tell(run, { found, hint, name, printed }, trust) {
     const { say, report } = this;
@@ -178,7 +178,7 @@ export class ChanceryVerify extends HTMLElement {
     this.show(run, words, ...report.whichRecord(found), ...file, ...details, ...report.keyActs(trust.acts));
   }
 
-  /** Certificates of a case are held against a sealing policy; no key of the log has to do with them. */
+  /** Case certificates are verified against a certification policy, not the log's keys. */
   async tellCertificates(run, { name, bytes }, files) {
     const { say } = this;
     const policy = await this.seal.policy();
@@ -201,7 +201,7 @@ export class ChanceryVerify extends HTMLElement {
     );
   }
 
-  /** What the case's model calls its elements: as a page of the case says that was chosen too, or this address. */
+  /** Returns element labels from a proof page that was also chosen, or else from the server. */
   async namesFor({ certificates }, files) {
     if (!certificates) return { titles: new Titles({}, this.language) };
     const [{ caseName, model }] = certificates;
@@ -219,11 +219,11 @@ export class ChanceryVerify extends HTMLElement {
       : { titles: new Titles({}, this.language), from: 'none' };
   }
 
-  /** Asks this address for a later status of the same case; the answer is a receipt, checked like any other. */
+  /** Asks the server for a later status of the case. The response is a receipt, verified like any other. */
   async later(found, trust) {
     if (found.verdict !== 'valid' || casesStated(found) === 0) return { found };
     const { say } = this;
-    // of an entry of several cases nothing is told; the first one of a page is of its case alone
+    // the server does not answer for an entry with several cases; a page's first entry has only one
     const { receipt } = found.steps?.[0] ?? found;
     const text = await fetched(`api/receipts/${receipt.index}/later${ofShard(found.key.shard)}`);
     const later = text ? await verify(bytesOf(text), trust) : {};
@@ -233,7 +233,7 @@ export class ChanceryVerify extends HTMLElement {
     return { found, hint: told ? say('later.same', this.report.at(later.receipt.checkpoint.time)) : say('later.unknown') };
   }
 
-  /** A printed page's QR code leads here with entry and hash of its record: verify#4711.hash, and .name of a shard's. */
+  /** Handles a printed QR code, which has the record's index and hash: verify#4711.hash, plus .name for a shard. */
   async lookUp() {
     const [, index, hash, shard] = /^#(0|[1-9]\d{0,17})\.([-_A-Za-z0-9]{22})(?:\.([a-z][a-z0-9-]{0,30}))?$/.exec(window.location.hash) ?? [];
     if (index === undefined) return;
@@ -255,7 +255,7 @@ export class ChanceryVerify extends HTMLElement {
     this.tell(run, { ...(await this.later(found, trust)), printed: true }, trust);
   }
 
-  /** Shows an answer, unless something else was asked since: it would stand under another file's name. */
+  /** Shows a result unless a newer request has started, in which case it would appear under the wrong file name. */
   show(run, verdict, ...details) {
     if (run !== this.run) return;
     this.verdict.replaceChildren(verdict);
@@ -265,15 +265,15 @@ export class ChanceryVerify extends HTMLElement {
 }
 
 /**
- * Whoever chooses several files wants to know whether all hold: the answer is about one that does not, if there is any,
- * whatever their order; else about the first.
+ * Selects the result to show for several files: a failed one if there is any, regardless of order, and otherwise the
+ * first.
  */
 const worst = (held) => held.reduce((one, other) => (worth(other.found) < worth(one.found) ? other : one));
 const worth = ({ verdict }) => ({ valid: 2, revoked: 1 })[verdict] ?? 0;
 
 const ofShard = (name) => (name ? `?shard=${name}` : '');
 
-/** Text, empty if there is nothing, undefined if this address does not answer. */
+/** Returns the text, an empty string if there is none, or undefined if the server does not respond. */
 async function fetched(address) {
   try {
     const response = await fetch(address, { cache: 'no-store' });

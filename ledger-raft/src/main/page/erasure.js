@@ -1,14 +1,14 @@
 import { make } from './dom.js';
 import { membersOf } from './receipt.js';
 
-/* What a proven record says of an erasure that was carried out: with its receipt, the certificate of the erasure. */
+/* Renders the completed erasures in a verified record. Its receipt serves as the certificate of erasure. */
 
 const isText = (value) => typeof value === 'string' && value !== '';
 const list = (value) => (Array.isArray(value) && value.length > 0 ? value.map(String).join(', ') : undefined);
 
 const OF_HOUSEHOLD = 'tenancy-erased';
 
-/** Which device and household it is, the record only commits to. A text is committed to in JSON's quotes. */
+/** The record has only commitments to the device and household. Committed strings include their JSON quotes. */
 function ofHousehold({ values }, transition, at, say) {
   const [device, tenancy] = ['device', 'tenancy'].map((name) =>
     values.find((each) => each.transition === transition && each.name === name)?.value?.replaceAll('"', ''),
@@ -18,7 +18,7 @@ function ofHousehold({ values }, transition, at, say) {
     : say('erased.household', device, tenancy, at);
 }
 
-/** Every erasure of which this record tells as carried out, in sentences; nothing if it tells of none. */
+/** Describes each completed erasure in the record, if any. */
 export function erasures(receipt, report) {
   const { say } = report;
   const record = membersOf(receipt);

@@ -2,15 +2,16 @@ import english from '../resources/org/chancery/ledger/findings_en.properties';
 import chinese from '../resources/org/chancery/ledger/findings_zh_CN.properties';
 import { properties } from './model.js';
 
-/* What witnesses find, in the words of org.chancery.ledger.FindingMessages, which the build takes from there. */
+/* Formats witnesses' findings with the bundles of FindingMessages, which the build embeds. */
 
 const FINDINGS = { en: properties(english), 'zh-CN': properties(chinese) };
 const SEVERAL = new Set(['element', 'fact', 'org', 'rule']);
 
 /**
- * The sentence of a finding, as pieces of text and terms.
+ * Returns a finding's message as text fragments and terms.
  *
- * @returns {(string|{kind: string, value: string, each: string[], org: string})[]|undefined} undefined for an unknown code
+ * @returns {(string|{kind: string, value: string, each: string[], org: string})[]|undefined} undefined for an unknown
+ *   code
  */
 function wording(language, { code, element, details }) {
   if (code.startsWith('what.')) return undefined;
@@ -26,12 +27,12 @@ function wording(language, { code, element, details }) {
     });
 }
 
-/** What a finding is called where another one is about it; undefined if this code is not known. */
+/** Returns the short title by which another finding refers to this one; undefined for an unknown code. */
 export const findingTitle = (language, code) => FINDINGS[language].get(`what.${code}`);
 
 const term = (kind, value, org) => ({ kind, value, each: SEVERAL.has(kind) ? value.split(', ') : [value], org });
 
-/** Our own words as far as they are those that were signed; otherwise the reason as it was signed. */
+/** Returns the localised message if its English form equals the signed reason, and otherwise the signed reason. */
 export function sentence(language, finding) {
   const signed = wording('en', finding)?.map((piece) => piece.value ?? piece).join('');
   return (signed === finding.reason && wording(language, finding)) || [finding.reason];

@@ -1,8 +1,8 @@
 import { isText } from './bytes.js';
 
 /*
- * JSON read as strictly as org.chancery.ledger.verify.StrictJson does: no member twice, no deeper than records are, no half
- * of a character, numbers as they are written. What two verifiers could read differently says nothing.
+ * A strict JSON parser that matches StrictJson. It rejects duplicate keys, excessive nesting and lone surrogates, and
+ * keeps the source text of numbers, so that two verifiers cannot read the same input differently.
  */
 
 const MAX_DEPTH = 32;
@@ -15,7 +15,7 @@ const WORDS = new Map([
   ['null', null],
 ]);
 
-/** A number as it is written. */
+/** A number's source text. */
 export class Written {
   constructor(text) {
     this.text = text;
@@ -26,17 +26,17 @@ export class Written {
   }
 }
 
-/** @returns undefined if it is not one value in JSON; objects are Maps, numbers Written */
+/** @returns undefined unless the text is one JSON value; objects become Map and numbers Written */
 export function valueIn(text) {
   try {
-    JSON.parse(text); // the grammar; what follows need not mind it
+    JSON.parse(text); // validates the syntax, so the code below need not
     return new Reader(text).value(0);
   } catch {
     return undefined;
   }
 }
 
-/** @returns {Map<string, any>|undefined} undefined if it is not an object in JSON */
+/** @returns {Map<string, any>|undefined} undefined unless the text is a JSON object */
 export function objectIn(text) {
   try {
     JSON.parse(text);
@@ -48,7 +48,7 @@ export function objectIn(text) {
   }
 }
 
-/** The same as an object of JavaScript, in which a number that would be rounded or written otherwise stays Written. */
+/** Returns a plain object instead. A number that would be rounded or reformatted remains a Written. */
 export function parseObject(text) {
   const object = objectIn(text);
   return object && plain(object);
@@ -62,7 +62,7 @@ function plain(value) {
   return String(number) === value.text ? number : value;
 }
 
-/** JSON laid out over lines for reading: nothing is changed but the space between tokens. */
+/** Pretty-prints JSON, changing only the whitespace between tokens. */
 export function laidOut(json) {
   const out = [];
   let depth = 0;
@@ -89,7 +89,7 @@ class Reader {
     while (SPACE.includes(this.text[this.at] ?? '-')) this.at++;
   }
 
-  /** Whether this character comes next, which is passed over then. */
+  /** Consumes this character if it comes next, and returns whether it did. */
   took(c) {
     this.space();
     if (this.text[this.at] !== c) return false;

@@ -2,17 +2,17 @@ import { bytesOf, fromBase64, linesOf, numberOf, same } from './bytes.js';
 import { parseLogKey } from './note.js';
 import { isSigned } from './primitives.js';
 
-/* On whose order an entry about a log's keys stands, as org.chancery.ledger.verify.KeyChangeRecord has it. */
+/* Checks which officers authorised a change of the log's keys, as KeyChangeRecord does. */
 
 const FOR_A_THEFT = 2;
 
-/** Whether anything stands in a file of officers, readable or not. */
+/** Whether an officers file has any content, valid or not. */
 export const names = (text) => linesOf(text ?? '').length > 0;
 
-/** Whether a file is meant to name officers, and is no receipt, page or history. */
+/** Whether a file looks like a list of officers rather than a receipt, page or key history. */
 export const isOfficers = (text) => /^(until \d+ )?[^\s+]+\+[0-9a-f]{8}\+\S+$/.test(linesOf(text ?? '')[0] ?? '');
 
-/** Who may order, as officers.vkey tells: [{key, until}]; undefined if it does not. */
+/** Parses officers.vkey into [{key, until}]; undefined if it is empty or malformed. */
 export async function parseOfficers(text) {
   const officers = [];
   for (const line of linesOf(text)) {
@@ -20,14 +20,14 @@ export async function parseOfficers(text) {
     const until = number === undefined ? undefined : numberOf(number);
     const key = named === undefined ? undefined : await parseLogKey(named);
     if (!key || (number !== undefined && until === undefined)) return undefined;
-    // two names for one key would let one person order what takes two
+    // two names for one key would let one person give both approvals
     if (officers.some((other) => same(other.key.bytes, key.bytes))) return undefined;
     officers.push({ key, until });
   }
   return officers.length > 0 ? officers : undefined;
 }
 
-/** What officers sign. */
+/** Returns the bytes that officers sign. */
 function orderOf(origin, events) {
   const texts = events.map(({ type, key, after, since }) => {
     const named = JSON.stringify(key.text);
@@ -38,7 +38,7 @@ function orderOf(origin, events) {
   return bytesOf(`chancery key order v1\n${origin}\n[${texts.join(',')}]\n`);
 }
 
-/** A record's authority: its lines, none if it has none, and whether all of it can be read. */
+/** Parses a record's authority: its signatures, if any, and whether all are well-formed. */
 export async function authorityOf(told = []) {
   const lines = [];
   for (const each of Array.isArray(told) ? told : []) {
@@ -51,10 +51,11 @@ export async function authorityOf(told = []) {
 }
 
 /**
- * Whether enough different officers ordered it: one, two if it tells of a theft. A bad signature in the name of one of
- * them spoils the rest; those of others say nothing.
+ * Checks that enough distinct officers authorised the change: one, or two for a compromise. One invalid signature by an
+ * officer invalidates the authorisation. Other signers are ignored.
  *
- * @returns {Promise<{kind: 'ordered'|'claimed'|'unordered', names: string[], needed: number}>} claimed: nobody is asked
+ * @returns {Promise<{kind: 'ordered'|'claimed'|'unordered', names: string[], needed: number}>} 'claimed' if no officers
+ *   are configured
  */
 export async function orderedBy(officers, { lines, readable }, origin, events, index) {
   const needed = events.some(({ type }) => type === 'key-compromised') ? FOR_A_THEFT : 1;

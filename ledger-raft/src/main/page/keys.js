@@ -4,13 +4,13 @@ import { isInstant, nanosOf, parseLogKey } from './note.js';
 import { parseTrust } from './policy.js';
 import { membersOf, readable, verify } from './receipt.js';
 
-/* What became of a log's keys, as log.keys tells it: receipts of the log's own entries about them. */
+/* Applies a log's key history (log.keys): the receipts of its key change records. */
 
 const FIRST_LINE = 'chancery keys v1';
 const MAX_RECEIPTS = 1000;
 const NOBODY = { needed: 0, members: [] };
 
-/** Whether a file is meant to be a history of keys. */
+/** Whether a file looks like a key history. */
 export const isHistory = (file) => textOf(file.slice(0, FIRST_LINE.length)) === FIRST_LINE;
 
 /** The receipts of a history, or undefined. */
@@ -21,14 +21,14 @@ export function parseHistory(text) {
   return receipts.includes(undefined) ? undefined : receipts;
 }
 
-/** The key that a transition names by this member, if it is one of this log. */
+/** Returns the key in this member of a transition, if it belongs to this log. */
 async function keyIn(transition, member, origin) {
   const text = transition[member];
   const key = typeof text === 'string' ? await parseLogKey(text) : undefined;
   return key?.name === origin ? key : undefined;
 }
 
-/** What a record says of keys of its log: [{type, key, after, since}]. */
+/** Returns a record's key events: [{type, key, after, since}]. */
 async function eventsOf(receipt) {
   const { kind, transitions } = membersOf(receipt);
   const { origin } = receipt.checkpoint;
@@ -45,9 +45,9 @@ async function eventsOf(receipt) {
 }
 
 /**
- * Thefts that two of the officers who are asked signed, in a receipt that is not believed otherwise: whoever knows only a
- * key that was lost could learn of its theft from nobody else. Its index is not proven, so whoever gave the office up
- * does not count. See org.chancery.ledger.verify.KeyHistory.
+ * Returns the compromises that two trusted officers signed, from an otherwise untrusted receipt. A verifier that knows
+ * only a lost key has no other way to learn of its compromise. The index is unproven, so former officers do not count.
+ * See KeyHistory.
  */
 async function orderedThefts(file, officers) {
   const receipt = officers && readable(file);
@@ -60,13 +60,13 @@ async function orderedThefts(file, officers) {
   return events.filter(({ type }) => type === 'key-compromised').map((event) => ({ event, index, authority }));
 }
 
-/** Trust and limits after the receipts that count under them, and what these say: [{event, index, authority}]. */
+/** Applies the receipts once. Returns the updated keys and limits, and the changes: [{event, index, authority}]. */
 async function step(trust, receipts) {
   const logs = [...trust.logs];
   const retired = new Map(trust.limits.retired);
   const retiredAt = new Map(trust.limits.retiredAt);
   const stolen = new Map(trust.limits.stolen);
-  const acts = trust.acts.filter(isEnd); // as those limits stay, so does their reason
+  const acts = trust.acts.filter(isEnd); // the limits carry over, so their causes do too
   const know = (key) => logs.some(({ text }) => text === key.text) || logs.push(key);
   const tell = (act) => acts.some((other) => sameAct(other, act)) || acts.push(act);
   const steal = ({ key: { text }, since }) => {
@@ -74,7 +74,7 @@ async function step(trust, receipts) {
   };
   for (const file of receipts) {
     const signed = await verify(file, { ...trust, quorum: NOBODY });
-    // a ledger beside the main one has no say in keys
+    // only the main ledger can change keys
     if (signed.verdict !== 'valid' || signed.key.shard) {
       for (const theft of await orderedThefts(file, trust.officers)) {
         tell(theft);
@@ -94,7 +94,7 @@ async function step(trust, receipts) {
       const { text } = key;
       tell({ event, index, authority });
       if (authority.kind === 'unordered') continue;
-      if (whole) know(key); // one that ended too: what it signed before is what it was
+      if (whole) know(key); // even a revoked key, whose earlier signatures remain valid
       if (whole && after) know(after);
       if (type === 'key-retired' && !(retired.get(text) <= index)) retired.set(text, index);
       if (type === 'key-retired' && !(retiredAt.get(text) <= at)) retiredAt.set(text, at);
@@ -106,25 +106,24 @@ async function step(trust, receipts) {
 
 const sameEvent = (one, other) =>
   one.type === other.type && one.key.text === other.key.text && one.after?.text === other.after?.text && one.since === other.since;
-/** One entry, told under the key before and the key after. */
+/** The same entry can appear twice, signed by the old and the new key. */
 const sameAct = (one, other) =>
   one.index === other.index && sameEvent(one.event, other.event) && JSON.stringify(one.authority) === JSON.stringify(other.authority);
 
 const told = ({ logs, limits, acts }) =>
   JSON.stringify([logs.length, ...limits.retired.keys(), [...limits.retired.values()].map(String), ...limits.stolen, acts.length]);
 
-/** Goes on until nothing is new. */
+/** Iterates to a fixed point. */
 async function settled(trust, receipts) {
   const next = await step(trust, receipts);
   return told(next) === told(trust) ? next : settled(next, receipts);
 }
 
 /**
- * What is trusted in the light of a history. That a key ended is believed of any receipt whose signature holds, a theft
- * also of one that two of the officers who are asked signed, whoever signed it; a key that was not known, only of
- * receipts that are valid under the policy too. What the officers who are asked did not
- * order is not believed either way, and the key that it names counts for nothing. After each end all is gone through
- * again.
+ * Derives the trusted keys from a key history. A revocation needs only a receipt with a valid log signature. A
+ * compromise is also accepted from any receipt if two trusted officers signed it. A new key needs a receipt that
+ * satisfies the witness policy too. A change that the trusted officers did not authorise is ignored, and its key is
+ * distrusted. Evaluation restarts after each revocation.
  */
 async function inTheLightOfKeys(given, receipts) {
   let known = await settled(given, receipts);
@@ -141,12 +140,12 @@ async function inTheLightOfKeys(given, receipts) {
 const isOrdered = ({ authority }) => authority.kind !== 'unordered';
 const isEnd = (act) => isOrdered(act) && act.event.type !== 'key-added';
 
-/** What was not ordered, unless another entry says the same on an order. */
+/** Returns the unauthorised changes that no other entry repeats with authorisation. */
 function doubtsOf(acts) {
   return acts.filter((act) => !isOrdered(act) && !acts.some((other) => isOrdered(other) && sameEvent(other.event, act.event)));
 }
 
-/** The same in the light of these receipts besides what is known of the keys. */
+/** Adds receipts to the known key history and derives the trusted keys again. */
 export async function withReceipts(trust, receipts) {
   const known = new Map([...(trust.history ?? []), ...receipts].map((receipt) => [textOf(receipt), receipt]));
   const history = [...known.values()];
@@ -154,15 +153,15 @@ export async function withReceipts(trust, receipts) {
   return { ...(await inTheLightOfKeys(given, history)), given, history };
 }
 
-/** The same for a text; the trust as it is if that is no history. */
+/** Like withReceipts, for the text of a key history. Returns the trust unchanged if the text is malformed. */
 export async function withHistory(trust, text) {
   const receipts = text === undefined ? undefined : parseHistory(text);
   return trust && receipts ? withReceipts(trust, receipts) : trust;
 }
 
 /**
- * What somebody trusts who gives these texts: keys or a policy, and, if any, a history of keys and who may order what it
- * tells. Undefined if one of them cannot be read: nothing is believed while a broken file may hide an end.
+ * Builds the trust settings from keys or a policy, an optional key history and optional officers. Undefined if any is
+ * malformed, because a damaged file could hide a revocation.
  */
 export async function trusting(keys, history, officers) {
   const trust = await parseTrust(keys);

@@ -9,7 +9,7 @@ import { computedBy, isSigned } from './primitives.js';
 import { inTheLightOf, verify } from './receipt.js';
 import { parseSealPolicy } from './sealpolicy.js';
 
-/* One script for the console's /verify, for pages of cases, and for whoever wants to check by hand. */
+/* The entry point for the console's /verify, for proof pages, and for manual verification. */
 globalThis.chancery = Object.freeze({
   computedBy,
   inTheLightOf,

@@ -1,4 +1,4 @@
-/* What the model's files say: texts in both languages, and what kind of thing an element is. */
+/* Reads model files: texts in both languages, and element types. */
 
 const ESCAPES = { t: '\t', n: '\n', r: '\r', f: '\f' };
 const unescaped = (text) =>
@@ -6,7 +6,7 @@ const unescaped = (text) =>
     code ? String.fromCharCode(parseInt(code, 16)) : (ESCAPES[c] ?? c),
   );
 
-/** Java's .properties, as far as texts need them: one line each, or continued behind a backslash. */
+/** Parses the subset of Java's .properties that texts need: single lines and backslash continuations. */
 export function properties(text) {
   const texts = new Map();
   for (const line of text.replace(/\\\r?\n\s*/g, '').split(/\r?\n/)) {
@@ -19,7 +19,7 @@ export function properties(text) {
 const WORK = new Set(['serviceTask', 'sendTask', 'scriptTask', 'receiveTask', 'userTask', 'businessRuleTask']);
 const HAPPENS = new Set(['startEvent', 'endEvent', 'boundaryEvent', 'intermediateCatchEvent']);
 
-/** Element id to kind and name, of every file that is a model. */
+/** Maps the element ids of all BPMN files to their kind and name. */
 export function elementsIn(files) {
   const elements = new Map();
   for (const [name, text] of Object.entries(files)) {
@@ -34,10 +34,10 @@ export function elementsIn(files) {
   return elements;
 }
 
-/** All else is told, also what this page does not know: it may be somebody's hand in the case. */
+/** Hidden transition types. Unknown types are shown, because they may be manual interventions. */
 const MACHINERY = new Set(['taken', 'moved', 'variable', 'entered', 'decision', 'job-failed']);
 
-/** Whether a transition concerns the case and not only the machinery. */
+/** Whether a transition is a business step rather than an engine detail. */
 export function isPlain({ type, element }, elements) {
   const kind = elements.get(element)?.kind ?? '';
   if (type === 'started') return kind === 'userTask';

@@ -9,7 +9,7 @@ const MAX_SIGNATURES = 64;
 
 const is32 = (bytes) => bytes.length === 32;
 
-/* As org.chancery.ledger.verify.SignatureAlgorithm lays them out. */
+/* Key encodings, as in SignatureAlgorithm. */
 const ALGORITHMS = [
   { name: 'ed25519', type: Uint8Array.of(1), isKey: is32 },
   { name: 'p-256', type: Uint8Array.of(2), isKey: isP256Key },
@@ -18,7 +18,7 @@ const ALGORITHMS = [
 
 const isKeyName = (name) => name !== '' && !/[+\p{Z}\p{Cc}]/u.test(name);
 
-/** name+hex id+base64(type || key); undefined if it is of none of these types. */
+/** Parses name+hex id+base64(type || key); undefined for any other key type. */
 async function parseKey(text, types) {
   const [name, id, key, ...more] = text.split('+');
   const typed = key === undefined ? undefined : fromBase64([key, ...more].join('+'));
@@ -33,7 +33,7 @@ async function idOf(name, algorithm, bytes, typed) {
   return (await sha256(algorithm === 'p-256' ? bytes : joined(bytesOf(name), Uint8Array.of(10), typed))).slice(0, 4);
 }
 
-/** The same key as that of another log. */
+/** Returns the same key under another log's name. */
 export async function renamed({ algorithm, bytes }, name) {
   const typed = joined(ALGORITHMS.find((known) => known.name === algorithm).type, bytes);
   const id = await idOf(name, algorithm, bytes, typed);
@@ -43,7 +43,7 @@ export async function renamed({ algorithm, bytes }, name) {
 export const parseLogKey = (text) => parseKey(text, ALGORITHMS);
 export const parseWitnessKey = (text) => parseKey(text, [{ name: 'ed25519', type: COSIGNATURE, isKey: is32 }]);
 
-/** As Java writes an instant of the years 0000 to 9999, in UTC. */
+/** Java's Instant format, for the years 0000 to 9999. */
 export const isInstant = (text) => {
   if (typeof text !== 'string' || !/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.(\d{3}){1,3})?Z$/.test(text) || /\.\d*000Z$/.test(text)) return false;
   const seconds = `${text.slice(0, 19)}.000Z`;
@@ -51,11 +51,11 @@ export const isInstant = (text) => {
   return !Number.isNaN(date.getTime()) && date.toISOString() === seconds;
 };
 
-/** Nanoseconds since 1970: browsers' dates know thousandths of a second only. */
+/** Returns nanoseconds since the epoch; Date has only millisecond precision. */
 export const nanosOf = (instant) =>
   BigInt(Date.parse(`${instant.slice(0, 19)}Z`)) * 1000000n + BigInt(instant.slice(20, -1).padEnd(9, '0'));
 
-/** @param {number} before lines of the file before this one */
+/** @param {number} before the number of preceding lines in the file */
 export function parseNote(text, before) {
   let line = 1;
   for (const c of text) {
@@ -80,11 +80,11 @@ export function parseNote(text, before) {
   return { signed, signatures };
 }
 
-/** @param {number} before lines of the file before this one */
+/** @param {number} before the number of preceding lines in the file */
 export function parseCheckpoint(text, before) {
   const note = parseNote(text, before);
   const lines = note.signed.split('\n');
-  // No key signs a receipt twice: a line could be added and nobody would notice.
+  // A key may sign only once; otherwise a line could be added undetected.
   const keys = new Set(note.signatures.map(({ name, id }) => `${name}+${hex(id)}`));
   if (keys.size < note.signatures.length) {
     throw new Malformed(before + lines.length + note.signatures.length, 'BAD_SIGNATURE_LINE');
@@ -108,14 +108,14 @@ export function renderNote({ signed, signatures }) {
 export const made = (key, line) => key.name === line.name && same(key.id, line.id);
 
 /**
- * Which trusted keys of its log signed a checkpoint, the one that counts first, or what stands against it. Further
- * algorithms add to Ed25519 and never take its place; whoever trusts the SM2 key of a log alone asks for that line.
+ * Returns the trusted log keys that signed a checkpoint, primary key first, or a failure verdict. Other algorithms
+ * supplement Ed25519 and cannot replace it. If only the log's SM2 key is trusted, that signature is required.
  *
- * @param {Map<object, object>} ended keys that count for nothing on this checkpoint, with why
+ * @param {Map<object, object>} ended the keys that are invalid for this checkpoint, with the reason
  */
 export async function signedByLog(checkpoint, logs, ended) {
   const named = logs.filter((known) => checkpoint.signatures.some((line) => made(known, line)));
-  // a bad line of any known key spoils the note, wherever it stands
+  // an invalid signature by any known key invalidates the note, regardless of its position
   const spoilt = (await Promise.all(named.map((known) => forgedLine(checkpoint, known)))).includes(true);
   const signed = named.filter((key) => key.name === checkpoint.origin);
   if (spoilt || (named.length > 0 && signed.length === 0)) return { verdict: 'altered', part: 'CHECKPOINT', field: '' };
@@ -132,7 +132,7 @@ export async function signedByLog(checkpoint, logs, ended) {
   return { keys: [counts, ...own.filter((key) => key !== counts)] };
 }
 
-/** Whether a line in the name of this key was not made with it. */
+/** Whether a signature line names this key but does not verify. */
 async function forgedLine(checkpoint, key) {
   for (const line of checkpoint.signatures.filter((each) => made(key, each))) {
     if (!(await isSigned(key.bytes, bytesOf(checkpoint.signed), line.bytes, key.algorithm))) return true;
@@ -140,13 +140,13 @@ async function forgedLine(checkpoint, key) {
   return false;
 }
 
-/** When the witness cosigned, in seconds since 1970 UTC; undefined if it did not, 'forged' if somebody else did. */
+/** Returns the witness's cosignature time in epoch seconds; undefined if it is absent, 'forged' if it is invalid. */
 export async function cosigned(checkpoint, key) {
   const line = checkpoint.signatures.find((each) => made(key, each));
   if (!line) return undefined;
   if (line.bytes.length !== 72) return 'forged';
   const seconds = new DataView(line.bytes.buffer, line.bytes.byteOffset).getBigInt64(0);
-  // Beyond the year 9999 no calendar of ours reaches.
+  // Dates after the year 9999 are not supported.
   if (seconds <= 0n || seconds > 253402300799n) return 'forged';
   const message = bytesOf(`cosignature/v1\ntime ${seconds}\n${checkpoint.signed}`);
   return (await isSigned(key.bytes, message, line.bytes.slice(8))) ? Number(seconds) : 'forged';

@@ -12,7 +12,7 @@ import { WORDS } from './words.js';
 
 const SVG = 'http://www.w3.org/2000/svg';
 
-/** The page of a case, opened by itself: it checks what it carries and shows nothing that it could not prove. */
+/** A standalone proof page. It verifies its embedded data and shows only what it can prove. */
 export class CasePage {
   constructor(root, block) {
     Object.assign(this, { root, block });
@@ -75,7 +75,7 @@ export class CasePage {
     ]);
   }
 
-  /** A newer history of the log's keys, and who may order what it tells: the page itself has no address to ask. */
+  /** Accepts a newer key history and an officers file, since the page cannot contact a server. */
   async take(files) {
     const taken = [];
     const passed = [];
@@ -91,8 +91,8 @@ export class CasePage {
   }
 
   /**
-   * Where the record can be looked up that states the status on the page, as a QR code for the print: whoever follows it
-   * is told if that was replaced.
+   * Renders a QR code for printing, which links to the record with the page's status. The linked page reports whether
+   * that status has been superseded.
    */
   address(say, found) {
     const { leaf, receipt } = lastStated(found.steps, found.subject);

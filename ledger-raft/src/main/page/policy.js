@@ -1,7 +1,7 @@
 import { linesOf, same } from './bytes.js';
 import { cosigned, made, nanosOf, parseLogKey, parseWitnessKey } from './note.js';
 
-/* Whom one trusts: one or more log keys, or a C2SP tlog-policy file with logs, witnesses and how many must sign. */
+/* Trust settings: one or more log keys, or a C2SP tlog-policy file with logs, witnesses and a quorum. */
 
 const OCTET = '(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)';
 const LABEL = '[A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?';
@@ -10,10 +10,10 @@ const HOST = `(?:(?:${LABEL}\\.)*${TOP}\\.?|${OCTET}(?:\\.${OCTET}){3}|\\[[0-9A-
 
 const MAX_ADDRESS = 200;
 
-/** In nanoseconds: a shard is signed with the old key until each node has read that it was retired, and clocks differ. */
+/** Grace period in nanoseconds. Shards use the old key until every node has seen its retirement, and clocks drift. */
 const SPREADING = 300n * 1000000000n;
 
-/** C2SP tlog-witness is spoken over HTTP, below a path. */
+/** C2SP tlog-witness needs an HTTP base URL. */
 const ADDRESS = new RegExp(`^https?://${HOST}(?::\\d{1,5})?(?:/(?:[A-Za-z0-9._~!$&'()*+,;=:@/-]|%[0-9A-Fa-f]{2})*)?$`, 'i');
 
 /** @returns {Promise<{logs: object[], witnesses: object[], quorum: object}|undefined>} undefined if it is neither */
@@ -62,7 +62,7 @@ export async function parseTrust(text) {
   return quorums === 1 && trust.logs.length > 0 ? trust : undefined;
 }
 
-/** Whether it is an address as org.chancery.ledger.verify.WitnessPolicyParser asks of a witness. */
+/** Whether this is a valid witness URL, by the rule of WitnessPolicyParser. */
 function canBeAsked(address) {
   try {
     return address.length <= MAX_ADDRESS && ADDRESS.test(address) && new URL(address).host !== '';
@@ -84,7 +84,7 @@ const met = (quorum, signed) =>
 
 const labels = (quorum) => (quorum.witness ? [quorum.witness.label] : quorum.members.flatMap(labels));
 
-/** What a checkpoint's further signature lines come to. */
+/** Evaluates a checkpoint's cosignatures against the policy. */
 export async function witnessed(checkpoint, trust, logKeys) {
   const signed = Object.create(null);
   const forged = [];
@@ -101,9 +101,9 @@ export async function witnessed(checkpoint, trust, logKeys) {
 }
 
 /**
- * Which keys of the log count for nothing on this checkpoint: named by an entry that nobody ordered, retired before it,
- * or stolen, and not as many witnesses as the policy asks for, and at least one, had it before. With why: since when
- * they were stolen, or what was not ordered.
+ * Returns the log keys that are invalid for this checkpoint: those named by an unauthorised change, retired before it,
+ * or compromised. A compromised key still counts if a witness quorum, and at least one witness, cosigned before the
+ * compromise. Each key comes with the compromise time or the unauthorised change, if any.
  */
 export async function endedFor(checkpoint, trust, keys) {
   const ended = new Map();
@@ -124,7 +124,7 @@ async function endOf(key, checkpoint, trust) {
   return (await wasRetired(key, checkpoint, trust)) ? {} : undefined;
 }
 
-/** The size of one log says nothing of a shard: there the moments count that log and witnesses state. */
+/** The main log's size does not apply to a shard, so shards use the checkpoint and cosignature times instead. */
 async function wasRetired(key, checkpoint, trust) {
   if (key.name === checkpoint.origin) return checkpoint.size > trust.limits.retired.get(key.text);
   if (!trust.limits.retiredAt.has(key.text)) return false;
@@ -133,7 +133,7 @@ async function wasRetired(key, checkpoint, trust) {
   return (await seenBefore(checkpoint, trust, Infinity)) && !(await seenBefore(checkpoint, trust, end));
 }
 
-/** What is said of a checkpoint of whose signers no key is trusted: one may be named by an entry that nobody ordered. */
+/** For a checkpoint without a trusted signer, returns a verdict if an unauthorised change names one of its keys. */
 export function unordered(checkpoint, trust) {
   const doubt = trust.doubts?.find(({ event }) => checkpoint.signatures.some((line) => made(event.key, line)));
   return doubt && { verdict: 'unordered', key: doubt.event.key, doubt };
@@ -141,7 +141,7 @@ export function unordered(checkpoint, trust) {
 
 async function seenBefore(checkpoint, trust, nanos) {
   const { signed, forged } = await witnessed(checkpoint, trust, []);
-  const early = Object.create(null); // labels are whatever the policy calls them
+  const early = Object.create(null); // no prototype, because labels are arbitrary
   for (const [label, at] of Object.entries(signed)) if (BigInt(at) * 1000000000n < nanos) early[label] = at;
   return forged.length === 0 && Object.keys(early).length > 0 && met(trust.quorum, early);
 }

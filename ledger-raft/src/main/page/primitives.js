@@ -5,14 +5,14 @@ import { base64 } from './bytes.js';
 import { plainP256, verifiesP256, verifiesSm2 } from './curves.js';
 
 /*
- * SHA-256, HMAC, Ed25519 and P-256: the browser's own where it has them, otherwise the bundled ones. Browsers withhold
- * WebCrypto from plain HTTP addresses, and older ones know no Ed25519. None has SM2.
+ * SHA-256, HMAC, Ed25519 and P-256, from WebCrypto if available and otherwise from bundled code. WebCrypto is
+ * unavailable over plain HTTP, lacks Ed25519 in older browsers, and never has SM2.
  */
 
 const subtle = globalThis.crypto?.subtle;
 let ownEd25519 = subtle !== undefined;
 
-/** Which of the two computes: 'webcrypto', 'mixed' or 'bundled'. */
+/** Returns the implementation in use: 'webcrypto', 'mixed' or 'bundled'. */
 export const computedBy = () => (subtle === undefined ? 'bundled' : ownEd25519 ? 'webcrypto' : 'mixed');
 
 export async function sha256(bytes) {
@@ -25,16 +25,16 @@ export async function hmac(key, bytes) {
   return new Uint8Array(await subtle.sign('HMAC', own, bytes));
 }
 
-/** What was computed lately: all receipts of a case carry the same few signatures. */
+/** Caches recent results, because all receipts of a case share a few signatures. */
 const lately = new Map();
 const MOST = 64;
 
 const HOW = { ed25519, 'p-256': p256, sm2: verifiesSm2 };
 
 /**
- * Whether a signature fits, in the only form that counts; never throws.
+ * Whether a signature is valid and canonical. Never throws.
  *
- * @param {'ed25519'|'p-256'|'sm2'} algorithm that of the key
+ * @param {'ed25519'|'p-256'|'sm2'} algorithm the key's algorithm
  */
 export async function isSigned(publicKey, message, signature, algorithm = 'ed25519') {
   const asked = [algorithm, ...[publicKey, signature, message].map(base64)].join();

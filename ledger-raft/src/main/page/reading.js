@@ -5,15 +5,15 @@ import { isInstant } from './note.js';
 import { begins, headOf, pathIn, within } from './side.js';
 
 /*
- * The receipt of one reading, as org.chancery.ledger.verify.ReadingReceiptText reads it: the reading and its proof up to
- * the root that a side ledger's record tells, then the receipt of that record.
+ * Verifies a reading's receipt (see ReadingReceiptText): the reading, its inclusion proof for a root in a side ledger's
+ * record, and that record's receipt.
  */
 
 const MEMBERS = ['at', 'attribute', 'device', 'quality', 'salt', 'sequence', 'value'];
 
 export const isOfReading = (file) => begins(file, 'chancery reading receipt v1');
 
-/** A wrong clock may tell a year of more than four digits, which has a sign (ISO 8601). */
+/** A faulty clock may report a year with more than four digits, which has a sign (ISO 8601). */
 const isMoment = (text) => isInstant(text.replace(/^[+-][0-9]{4,9}-/, '2000-'));
 
 /** @returns undefined if the line is not in its canonical form (RFC 8785) */
@@ -25,8 +25,8 @@ function parseReading(line) {
 }
 
 /**
- * @param {(file: Uint8Array) => Promise<object>} verify checks the receipt of the side ledger's record
- * @returns what was found of that, with the reading if all of it holds
+ * @param {(file: Uint8Array) => Promise<object>} verify verifies the receipt of the side ledger's record
+ * @returns its result, plus the reading if everything is valid
  */
 export async function verifyReading(file, verify) {
   const { lines, rest } = headOf(file);

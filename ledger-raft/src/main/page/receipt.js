@@ -10,8 +10,8 @@ import { isOfSide, verifySide } from './side.js';
 import { parseValue, problemWith, renderValue } from './values.js';
 
 /*
- * The check of a receipt in the browser, as strict as org.chancery.ledger.verify: every value has one written form,
- * and a receipt that does not render back to its own bytes is refused.
+ * Verifies receipts as strictly as ReceiptVerifier. Every value has one canonical form, and a receipt that does not
+ * serialise back to the same bytes is rejected.
  */
 
 const MAX_BYTES = 1024 * 1024;
@@ -64,14 +64,14 @@ function render({ record, values, index, proof, checkpoint }) {
   return `${FIRST_LINE}\n${record}\n${lines}\n${PROOF_LINE}\nindex ${index}\n${path}\n${renderNote(checkpoint)}`;
 }
 
-/** A receipt that is written in the one way there is; whether anything in it holds is not asked. */
+/** Parses a canonical receipt without verifying it. */
 function read(file) {
   const receipt = parse(file);
   if (!same(bytesOf(render(receipt)), file)) throw new Malformed(1, 'NOT_A_RECEIPT');
   return receipt;
 }
 
-/** The same, undefined for what is no receipt. */
+/** Parses a receipt; undefined if it is malformed. */
 export function readable(file) {
   try {
     return read(file);
@@ -82,9 +82,10 @@ export function readable(file) {
 }
 
 /**
- * @param {Uint8Array} file bytes of a .receipt file, also of a side ledger's record or of a reading
+ * @param {Uint8Array} file bytes of a .receipt file, which may be for a side ledger's record or a reading
  * @param {{logs: object[], witnesses: object[], quorum: object}} trust see policy.js
- * @returns {Promise<{verdict: 'valid'|'altered'|'unknown'|'ended'|'unordered'|'unwitnessed'|'malformed'}>} with what is known besides
+ * @returns {Promise<{verdict: 'valid'|'altered'|'unknown'|'ended'|'unordered'|'unwitnessed'|'malformed'}>} the verdict
+ *   and its details
  */
 export async function verify(file, trust) {
   try {
@@ -119,14 +120,14 @@ async function judge(receipt, trust) {
   return { verdict: 'valid', receipt, leaf, key: log.keys[0], keys: log.keys, witnesses, node };
 }
 
-/** The members of a record that is proven; none if it is no object in JSON. */
+/** Returns the members of a verified record; empty unless it is a JSON object. */
 export function membersOf(receipt) {
   return parseObject(receipt.record) ?? {};
 }
 
 /**
- * The last status that a valid receipt's record states of each case: [{subject, status, time, index}]. Of the page of a
- * case only that case counts.
+ * Returns each case's last status in a valid receipt: [{subject, status, time, index}]. For a proof page, only its own
+ * case counts.
  */
 function stated({ receipt, subject: only }) {
   const record = membersOf(receipt);
@@ -134,7 +135,7 @@ function stated({ receipt, subject: only }) {
   if (!isInstant(record.time)) return [];
   for (const transition of Array.isArray(record.transitions) ? record.transitions : []) {
     if (transition?.type !== 'status' || typeof transition.facts?.status !== 'string') continue;
-    // a record of several cases names none; each of its transitions names its own
+    // in a record for several cases, each transition names its own case
     const subject = transition.case === undefined ? record.case : transition.case;
     if (typeof subject !== 'string' || (only !== undefined && subject !== only)) continue;
     last.set(subject, { subject, status: transition.facts.status, time: record.time, index: receipt.index });
@@ -142,26 +143,26 @@ function stated({ receipt, subject: only }) {
   return [...last.values()];
 }
 
-/** Of a case's records the last that states its status, or simply the last. */
+/** Returns the case's last record with a status, or else its last record. */
 export const lastStated = (steps, subject) =>
   steps.findLast(({ receipt }) => stated({ receipt, subject }).length > 0) ?? steps.at(-1);
 
 export const ofOneLog = (one, other) => one.receipt.checkpoint.origin === other.receipt.checkpoint.origin;
-/** Of several in one entry the first, as org.chancery.ledger.verify.StatusRevocationChecker has it. */
+/** If one entry has several, the first wins, as in StatusRevocationChecker. */
 const newest = (found) => found.reduce((one, other) => (one && one.index >= other.index ? one : other), undefined);
 
-/** Of how many cases a valid receipt states the status, which a later record may replace. */
+/** Counts the cases that have a status in a valid receipt. A later record may supersede each. */
 export const casesStated = (valid) => stated(valid).length;
 
-/** Whether a valid receipt is as new as another and states a status of every case of which the other states one. */
+/** Whether a valid receipt is at least as new as another and has a status for all cases that the other does. */
 export function answers(valid, other) {
   const known = ofOneLog(valid, other) ? stated(valid) : [];
   return stated(other).every((own) => known.some(({ subject, index }) => subject === own.subject && index >= own.index));
 }
 
 /**
- * The same verdict in the light of others: if it is valid, a later status of the same case revokes the one that it states,
- * or that the page of the case ends with. Of a page among the others all records count, with what they say of other cases.
+ * Re-evaluates a valid verdict against others: a later status of the same case revokes the receipt's status, or a proof
+ * page's final status. All records of the other pages count, including their statuses of other cases.
  */
 export function inTheLightOf(valid, others) {
   if (valid.verdict !== 'valid') return valid;

@@ -12,7 +12,7 @@ import { ValueWords } from './valuewords.js';
 
 const UNTITLED = new Titles({});
 
-/* What a check found, first in words, then the proof. */
+/* Renders a verification result: the summary, then the proof. */
 
 export class Report {
   /** @param {(key: string, ...values: string[]) => string} say */
@@ -34,7 +34,7 @@ export class Report {
     return words.startsWith('status.') ? status : words;
   }
 
-  /** The verdict in words. */
+  /** Renders the verdict. */
   words(found) {
     const { say } = this;
     switch (found.verdict) {
@@ -77,13 +77,13 @@ export class Report {
     }
   }
 
-  /** Who ordered what an entry says of keys. */
+  /** Describes who authorised a key change. */
   orderers({ kind, names, needed }) {
     const some = names.length > 0 ? '' : '.none';
     return this.say(`keys.${kind}${some}`, names.join(this.say('list.and')), String(needed));
   }
 
-  /** What became of the log's keys, and on whose order. */
+  /** Renders the log's key changes and who authorised them. */
   keyActs(acts) {
     const { say } = this;
     if (acts.length === 0) return [];
@@ -95,7 +95,7 @@ export class Report {
     return [make('h2', { textContent: say('keys') }), make('ol', { className: 'steps key-acts' }, told)];
   }
 
-  /** Which of a page's records is not as it was; nothing if that is said of the whole. */
+  /** Names the page's record that failed verification; empty if the failure concerns the whole page. */
   whichRecord({ verdict, place }) {
     if (place === undefined || (verdict !== 'altered' && verdict !== 'malformed')) return [];
     const text = place === 0 ? this.say('page.place.model') : this.say('page.place', String(place));
@@ -120,7 +120,7 @@ export class Report {
     ];
   }
 
-  /** A device's clock may be so wrong that no calendar has the day. */
+  /** A faulty device clock may report a date that cannot be formatted. */
   measuredAt({ at }) {
     return isInstant(at) ? this.at(at) : at;
   }
@@ -129,7 +129,7 @@ export class Report {
     return this.say('valid.reading', reading.device, reading.attribute, reading.value, this.measuredAt(reading));
   }
 
-  /** The one reading that is shown of those which the side ledger's record commits to. */
+  /** Renders the disclosed reading, one of those that the side ledger's record commits to. */
   ofReading(reading) {
     if (!reading) return [];
     const { say } = this;
@@ -147,7 +147,7 @@ export class Report {
     ];
   }
 
-  /** The record of a side ledger, of which the log's own entry below tells. */
+  /** Renders a side ledger's record, which is anchored by the main ledger entry shown below it. */
   ofSide(side) {
     if (!side) return [];
     const textContent = objectIn(side.record) ? laidOut(side.record) : side.record;
@@ -158,7 +158,7 @@ export class Report {
     ];
   }
 
-  /** What the record states in clear, in words. */
+  /** Renders the record's plaintext values. */
   stated(receipt, titles) {
     const { say } = this;
     const { actor, case: subject, process, time, version } = membersOf(receipt);
@@ -188,7 +188,7 @@ export class Report {
     return make('span', {}, [shown, this.say('page.service.version', String(version))]);
   }
 
-  /** What a value is called: its title if it is known, otherwise its key, to be told from words. */
+  /** Returns a value's label if it is known, and otherwise its key, styled as code. */
   name(kind, name, titles) {
     const { say } = this;
     if (kind === 'rules') return say('name.rules');

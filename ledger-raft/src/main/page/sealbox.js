@@ -1,9 +1,9 @@
 import { make } from './dom.js';
 import { parseSealPolicy } from './sealpolicy.js';
 
-/** Whose certificates count for the reader: as this address tells, as a file says, or as was typed. */
+/** The input field for the certification policy, which comes from the server, from a file or from typed text. */
 export class SealBox {
-  /** @param {() => void} changed is told when the reader has changed it */
+  /** @param {() => void} changed called when the user changes the policy */
   constructor(say, changed) {
     this.from = 'address';
     this.text = make('textarea', { id: 'sealing-policy', rows: 4, spellcheck: false });
@@ -18,7 +18,7 @@ export class SealBox {
     ];
   }
 
-  /** What this address tells; the reader's own comes first. */
+  /** Sets the server's policy. The user's own takes precedence. */
   offer(text) {
     if (this.text.value === '') this.text.value = (text ?? '').trim();
   }

@@ -1,11 +1,11 @@
 import { numberOf, same } from './bytes.js';
 import { parseLogKey } from './note.js';
 
-/* Whose certificates seal a case, and how many of them: org.chancery.ledger.verify.CertificationPolicy says how it is written. */
+/* Parses a certification policy: which witnesses certify cases, and how many must. See CertificationPolicy. */
 
 const isKeyName = (name) => name !== '' && !/[+\s\p{Z}\p{Cc}]/u.test(name);
 
-/** Whether a file is meant to be a sealing policy. */
+/** Whether a file looks like a certification policy. */
 export const isSealPolicy = (text) => text !== undefined && /^needed[ \t]+\d+[ \t]*$/m.test(text) && /^judge[ \t]/m.test(text);
 
 /** @returns {Promise<{origin: string, judges: {label: string, key: object}[], witnesses: number, needed: number}|undefined>} */

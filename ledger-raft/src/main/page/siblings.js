@@ -1,17 +1,17 @@
 import { renamed } from './note.js';
 
-/* The logs of one group, a main ledger and its shards: see org.chancery.ledger.verify.SiblingLogs. */
+/* The logs of one group: a main ledger and its shards. See SiblingLogs. */
 
 const nameOf = (log) => log.slice(log.lastIndexOf('/') + 1);
 
-/** Whether the other one is this log, or is named as a ledger beside it. */
+/** Whether the other origin names this log or a sibling. */
 export const covers = (log, other) =>
   log === other ||
   (/^[a-z][a-z0-9-]{0,30}$/.test(nameOf(other)) && other === log.slice(0, log.lastIndexOf('/') + 1) + nameOf(other));
 
 /**
- * The trusted keys; for a shard that has none of its own among them, also its main ledger's under its name. Each key of this
- * log tells as `sources` the trusted keys that it is, and as `shard` its shard's name if it was borrowed.
+ * Returns the trusted keys. A shard without a trusted key of its own inherits the main ledger's, renamed. On each key
+ * of this log, `sources` lists the trusted keys that it equals, and `shard` names the shard if it is inherited.
  */
 export async function keysFor(trusted, origin) {
   const beside = trusted.filter(({ name }) => covers(name, origin));

@@ -3,8 +3,8 @@ import { parseObject } from './json.js';
 import { includes, leafHash } from './merkle.js';
 
 /*
- * The receipt of a side ledger's record, as org.chancery.ledger.verify.SideReceiptText reads it: the record and its proof
- * up to a root, then the main ledger's receipt of the entry that tells that root.
+ * Verifies a side ledger's receipt (see SideReceiptText): the record, its inclusion proof, and the main ledger's
+ * receipt for the entry that anchors the root.
  */
 
 const FIRST_LINE = 'chancery side receipt v1';
@@ -22,7 +22,7 @@ function expect(held, line, flaw) {
   if (!held) throw new Malformed(line, flaw);
 }
 
-/** The lines of a file up to the first empty one, and the receipt that follows whole. */
+/** Splits a file at the first empty line into the leading lines and the embedded receipt. */
 export function headOf(file) {
   expect(file.length <= MAX_BYTES, 1, 'TOO_LONG');
   const text = textOf(file);
@@ -31,7 +31,7 @@ export function headOf(file) {
   return { lines: text.slice(0, Math.max(end, 0)).split('\n'), rest: bytesOf(text.slice(end + 2)) };
 }
 
-/** A leaf's index and its inclusion proof, which are the lines after so many. */
+/** Parses a leaf's index and inclusion proof, starting at the given line offset. */
 export function pathIn(lines, before) {
   const [written, ...hashes] = lines.slice(before);
   const index = written?.startsWith('index ') ? numberOf(written.slice(6)) : undefined;
@@ -44,7 +44,7 @@ export function pathIn(lines, before) {
   return { index, proof };
 }
 
-/** The check of a receipt that follows these lines, with its flaws at their lines of the whole file. */
+/** Verifies the embedded receipt, and reports errors with line numbers of the whole file. */
 export const within = (lines, check) =>
   check.catch((problem) => {
     throw problem instanceof Malformed ? new Malformed(problem.line + lines.length + 1, problem.flaw) : problem;
@@ -58,7 +58,7 @@ function parse(lines) {
   return { record, log: log.slice(4), ...pathIn(lines, 3) };
 }
 
-/** What a record's transition of that type tells of a side ledger, or undefined if it is not written in its one way. */
+/** Parses the side ledger checkpoint in an 'anchored' transition; undefined if it is not canonical. */
 function anchor({ checkpoint, proof }) {
   if (typeof checkpoint !== 'string' || !Array.isArray(proof) || proof.length > MAX_PROOF || !proof.every(hashOf)) return undefined;
   const [log, written, hash, last, ...more] = checkpoint.split('\n');
@@ -67,15 +67,15 @@ function anchor({ checkpoint, proof }) {
   return size && root && last === '' && more.length === 0 ? { log, size, root } : undefined;
 }
 
-/** Whether a log can be one beside the main one: so called but for the last part. Otherwise it is some stranger's. */
+/** Whether an origin differs from the main ledger's only in its last segment. Otherwise it is a third party's log. */
 function isBeside(log, main) {
   const last = main.lastIndexOf('/') + 1;
   return log !== main && log.startsWith(main.slice(0, last)) && !log.includes('/', last);
 }
 
 /**
- * @param {(file: Uint8Array) => Promise<object>} verify checks the main ledger's receipt, and throws what is none
- * @returns what was found of that, with the record and its place in the side ledger if all of it holds
+ * @param {(file: Uint8Array) => Promise<object>} verify verifies the main ledger's receipt; throws if it is malformed
+ * @returns its result, plus the record and its position in the side ledger if everything is valid
  */
 export async function verifySide(file, verify) {
   const { lines, rest } = headOf(file);

@@ -14,7 +14,7 @@ function padded(bytes) {
   return view;
 }
 
-/** §5.3.2: a block and what is spread of it. */
+/** §5.3.2: message expansion. */
 function wordsOf(view, at) {
   const words = Array.from({ length: 16 }, (_, j) => view.getInt32(at + 4 * j));
   for (let j = 16; j < 68; j++) {

@@ -1,9 +1,9 @@
 import { elementsIn, properties } from './model.js';
 
-/* What the model's files call its fields, choices and elements. A receipt by itself carries no files: no titles. */
+/* Labels of fields, options and elements, from the model files. A standalone receipt has no files, so no labels. */
 
 export class Titles {
-  /** @param {Object<string, string>} files name to content, proven before */
+  /** @param {Object<string, string>} files verified contents by file name */
   constructor(files, language) {
     const end = language === 'en' ? '_en.properties' : '_zh_CN.properties';
     this.texts = new Map();
@@ -17,7 +17,7 @@ export class Titles {
     return this.texts.get('title');
   }
 
-  /** @returns undefined if no form knows the field */
+  /** @returns undefined if no form has the field */
   field(name) {
     return this.texts.get(`field.${name}`);
   }
@@ -26,7 +26,7 @@ export class Titles {
     return this.texts.get(`option.${name}.${value}`);
   }
 
-  /** Whatever else the texts have. */
+  /** Looks up any other text. */
   text(key) {
     return this.texts.get(key);
   }

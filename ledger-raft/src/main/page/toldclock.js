@@ -1,11 +1,11 @@
 import { dayOf, instant, offsets, period, timeOfDay, ToldDays } from './tolddays.js';
 
 /*
- * Follows the legal clock of one case through its public records and counts its dates again (ADR 0033), rule by rule as
- * org.chancery.ledger.SlaClockVerifier does.
+ * Replays a case's legal clock from its public records and recomputes its deadlines (ADR 0033). Must match
+ * SlaClockVerifier rule by rule.
  */
 
-/** No transaction lasts longer, and clocks of a group's members differ by less. */
+/** An upper bound on transaction duration and on clock skew between members. */
 const LEEWAY = 10 * 60_000;
 
 const MOST_GROUNDS = 32;
@@ -19,20 +19,20 @@ function need(fits) {
 }
 
 export class ToldClock {
-  /** @type {{promised: number, statutory: number}|undefined} as they were counted here; none without a clock */
+  /** @type {{promised: number, statutory: number}|undefined} the recomputed deadlines; undefined without a clock */
   dates;
 
   /** @type {{ground: string, from: number, until: number}[]} since it was last started */
   pauses = [];
 
-  /** The transition that told dates last. */
+  /** The last transition that recorded deadlines. */
   lastDates = {};
 
   /**
-   * Takes the case's transitions of one record.
+   * Applies one record's transitions for the case.
    *
-   * @param {string} time of the record
-   * @returns whether all that they tell of the clock follows
+   * @param {string} time the record's time
+   * @returns whether their clock data matches the recomputation
    */
   follows(transitions, time) {
     this.sound = true;
@@ -57,7 +57,7 @@ export class ToldClock {
       'clock-lapsed': this.resume,
       'clock-extended': this.extend,
       'clock-escalated': this.escalate,
-      deadlines: this.terms && this.count, // dates of a case that has no clock follow from nothing
+      deadlines: this.terms && this.count, // the deadlines of a case without a clock cannot be recomputed
       __proto__: null,
     }[text(told.type)];
     act?.call(this, told, instant(text(time)));

@@ -1,11 +1,11 @@
 /*
- * Counts days by the calendar that a record tells, as org.chancery.ledger.RecordedCalendar does. Moments are milliseconds since
- * 1970, days are counted from then. What cannot be read or counted throws a RangeError.
+ * Counts days by the calendar in a record, as RecordedCalendar does. Times are epoch milliseconds and days are epoch
+ * days. Malformed or out-of-range input throws a RangeError.
  */
 
 const DAY = 86_400_000;
 
-/** Whatever a record says, nobody counts further. */
+/** Bounds the computation, whatever a record contains. */
 const MOST = 15_000;
 
 function unreadable() {
@@ -14,7 +14,7 @@ function unreadable() {
 
 export function instant(text) {
   const time = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?Z$/.test(text) ? Date.parse(text) : NaN;
-  // browsers take 30 February for a day of March
+  // browsers roll 30 February over into March
   return new Date(time).toISOString().slice(0, 19) === text.slice(0, 19) ? time : unreadable();
 }
 
@@ -23,13 +23,13 @@ export const dayOf = (text) => instant(`${text}T00:00:00Z`) / DAY;
 /** @returns milliseconds since midnight */
 export const timeOfDay = (text) => instant(`1970-01-01T${text.length === 5 ? `${text}:00` : text}Z`);
 
-/** A period as records write it: 3 WORKING, 15 CALENDAR, 15 ROLLED. */
+/** Parses a recorded period, such as 3 WORKING, 15 CALENDAR or 15 ROLLED. */
 export function period(text) {
   const [, days, kind] = /^([1-9]\d{0,3}) (WORKING|CALENDAR|ROLLED)$/.exec(text) ?? unreadable();
   return { days: Number(days), kind };
 }
 
-/** @returns {(time: number) => number} by how much clocks of this zone are ahead of UTC at a moment */
+/** @returns {(time: number) => number} the zone's UTC offset at a given time */
 export function offsets(zone) {
   const format = new Intl.DateTimeFormat('en-US', { timeZone: zone === 'Z' ? 'UTC' : zone, timeZoneName: 'longOffset' });
   return (time) => {
@@ -40,7 +40,7 @@ export function offsets(zone) {
 
 export class ToldDays {
   /**
-   * @param {Set<number>} off days from Monday to Friday on which nobody works
+   * @param {Set<number>} off holidays that fall on Monday to Friday
    * @param {Set<number>} work Saturdays and Sundays that are working days
    */
   constructor({ offset, closing }, off, work) {
@@ -54,7 +54,7 @@ export class ToldDays {
     return this.close(this.running(last, pauses, (day) => kind !== 'ROLLED' || this.isWorked(day)));
   }
 
-  /** Of the days, from this one on, at whose closing time the clock runs, the first that is wanted. */
+  /** Returns the first matching day, from this one on, at whose closing time the clock is running. */
   running(first, pauses, wanted) {
     for (let day = first; day < first + MOST; day++) {
       const close = pauses.length > 0 && this.close(day);
@@ -67,7 +67,7 @@ export class ToldDays {
     return [0, 6].includes(new Date(day * DAY).getUTCDay()) ? this.work.has(day) : !this.off.has(day);
   }
 
-  /** Where clocks are put back it is the earlier of two such times; where they skip it, that much later. */
+  /** In a daylight saving overlap, uses the earlier time. In a gap, moves forward by the length of the gap. */
   close(day) {
     const local = day * DAY + this.closing;
     const [before, after] = [this.offset(local - DAY), this.offset(local + DAY)];

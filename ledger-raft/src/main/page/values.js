@@ -2,10 +2,10 @@ import { base64url, bytesOf, isText, joined, saltOf } from './bytes.js';
 import { parseObject } from './json.js';
 import { hmac, sha256 } from './primitives.js';
 
-/* The values that a record commits to, one a line, each shown with its salt or withheld. */
+/* The values that a record commits to, one per line, each either disclosed with its salt or withheld. */
 
 const hasOnly = (object, names) => Object.keys(object).sort().join() === names;
-/** Between case, field and text stands a NUL: were there others, two of these could have one commitment. */
+/** NUL separates case, field and text. Additional NULs would let two values share a commitment. */
 const isPart = (value) => isText(value) && !value.includes('\0');
 
 /** @returns undefined if the line is not in its canonical form (RFC 8785) */
@@ -37,7 +37,7 @@ export function renderValue({ name, personal, salt, transition, value }) {
   return `{"name":${quoted(name)}${own}${shown[0]},"transition":${transition}${shown[1]}}`;
 }
 
-/** What the transitions of a record commit to, in order. Only to be asked of a record that is proven. */
+/** Returns the commitments of a record's transitions, in order. The record must already be verified. */
 export function commitments(record) {
   const transitions = parseObject(record)?.transitions;
   if (!Array.isArray(transitions)) return [];
@@ -48,7 +48,7 @@ export function commitments(record) {
   });
 }
 
-/** @returns what does not fit, {part, field}, or undefined */
+/** @returns the mismatch as {part, field}, or undefined */
 export async function problemWith(record, values) {
   const all = commitments(record);
   for (const [i, { transition, name, hash }] of all.entries()) {

@@ -2,15 +2,14 @@ import { moment } from './dom.js';
 import { valueIn, Written } from './json.js';
 
 /*
- * Values in words. For reading only: what is checked is the text as it was committed to, which is shown besides.
- *
- * A variable is committed to as the engine's type, a colon and text; a decision's input or output as JSON; a personal
- * field as a commitment of its own, in base64url.
+ * Formats values for display only. Verification uses the committed text, which is also shown. A variable is committed
+ * as its engine type, a colon and text; a decision's input or output as JSON; a personal field as a nested commitment
+ * in base64url.
  */
 
 const WHOLE = new Set(['long', 'integer', 'short']);
 const NUMBER = /^-?\d+(\.\d+)?(E-?\d+)?$/;
-/** An amount of money has two decimals; a number without is as often a code of somebody or something. */
+/** Amounts of money have two decimals. A number without decimals is often an identifier. */
 const AMOUNT = /^-?\d{4,15}\.\d{2}$/;
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d{1,9})?)?Z$/;
 const LATEST = 8.64e15; // ECMA-262 §21.4.1.1
@@ -19,7 +18,7 @@ const isComposed = (value) => value !== null && typeof value === 'object' && !(v
 
 const membersOf = (value) => (value instanceof Map ? [...value] : Object.entries(value));
 
-/** Whether the value is a personal field's commitment, with nothing behind it shown. */
+/** Whether the value is a personal field's commitment rather than its content. */
 export const isSealed = (value) => /^[-_A-Za-z0-9]{43}$/.test(value);
 
 export class ValueWords {
@@ -28,7 +27,7 @@ export class ValueWords {
     Object.assign(this, { say, locale, zone, titles });
   }
 
-  /** A value of a receipt that is shown. */
+  /** Formats a disclosed value. */
   opened({ name, value, personal }) {
     if (personal) return this.text(name, personal.text);
     if (isSealed(value)) return this.say('value.sealed', value);
@@ -48,17 +47,17 @@ export class ValueWords {
     return say('value.other', type, text);
   }
 
-  /** Text as it is; a choice by its title; several, or the entries of a list, one after another. */
+  /** Shows text unchanged, an option by its label, and multiple options or list entries in sequence. */
   text(name, text) {
     if (text === '') return this.say('value.empty');
     const entry = /^(.+)\[\d+\]$/.test(name);
-    // somebody may have typed brackets
+    // ordinary text may contain brackets
     const list = text.startsWith('[') || (entry && text.startsWith('{')) ? valueIn(text) : undefined;
     if (list !== undefined) return this.stated(name, list);
     return this.titles.option(name, text) ?? this.amount(text);
   }
 
-  /** As the console shows it. */
+  /** Matches the console's format. */
   amount(text) {
     return AMOUNT.test(text) ? this.number(text) : text;
   }
@@ -69,12 +68,12 @@ export class ValueWords {
     return output ? this.output(name, parsed) : this.stated(name, parsed);
   }
 
-  /** A decision's output; what is withheld or not there is written as a text (see the record's format). */
+  /** Formats a decision's output. Withheld and missing values are recorded as strings (see the record format). */
   output(name, value) {
     return this.stated(name, value === 'null' ? null : value);
   }
 
-  /** What a record states in clear. */
+  /** Formats a record's plaintext value. */
   stated(name, value) {
     const { say } = this;
     if (value === null || value === undefined) return say('value.none');
@@ -91,7 +90,7 @@ export class ValueWords {
     return parts.length === 0 ? say('value.empty') : parts.join(lines ? '\n' : say('list.and'));
   }
 
-  /** Digits in groups, all of them: nothing is rounded. */
+  /** Groups digits without rounding. */
   number(text) {
     const [whole, fraction] = text.split('.');
     if (!/^-?\d+$/.test(whole)) return text;

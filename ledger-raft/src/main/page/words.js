@@ -1,5 +1,5 @@
 import english from './words/en.json';
 import chinese from './words/zh-CN.json';
 
-/** By language. */
+/** Messages by language. */
 export const WORDS = { en: english, 'zh-CN': chinese };

@@ -5,7 +5,7 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n</pattern>
     </encoder>
   </appender>
-  <!-- A member that comes or goes is news to Ratis each time, with a stack trace. -->
+  <!-- Ratis logs a stack trace whenever a member connects or disconnects. -->
   <logger name="org.apache.ratis" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="stderr"/>

@@ -2,7 +2,7 @@
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n</pattern></encoder>
   </appender>
-  <!-- Refusals are what many tests are about; the engine would log each with its stack. -->
+  <!-- Many tests provoke errors, and the engine would log a stack trace for each. -->
   <logger name="org.operaton" level="OFF"/>
   <root level="WARN"><appender-ref ref="console"/></root>
 </configuration>

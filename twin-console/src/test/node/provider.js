@@ -1,5 +1,5 @@
-// An OpenID Connect provider whose tokens have Keycloak's claims. It prints its address and then answers 503, until it
-// reads from its input where browsers are to be sent back to. It ends with its input.
+// An OpenID Connect provider whose tokens have Keycloak's claims. It prints its URL, then responds with 503 until it
+// has read the redirect URL from standard input. It exits when standard input closes.
 import { generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -15,7 +15,7 @@ const people = {
     groups: ['/amr'],
   },
   erkin: { name: 'Erkin Sabir', resource_access: { chancery: { roles: ['audit'] } } },
-  // has the name of a local account, and roles that nothing grants or that belong to another client
+  // has the name of a local account, and roles that are unmapped or belong to another client
   admin: {
     preferred_username: 'admin',
     realm_access: { roles: ['ADMINISTRATOR'] },
@@ -43,12 +43,12 @@ const provider = new Provider(issuer, {
   jwks: { keys: [generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' })] },
   pkce: { required: () => true },
   claims: { openid: ['sub'], profile: ['name', 'preferred_username', 'realm_access', 'resource_access', 'groups'] },
-  conformIdTokenClaims: false, // as Keycloak, it puts them into the ID token
+  conformIdTokenClaims: false, // puts the claims into the ID token, as Keycloak does
   features: { devInteractions: { enabled: false }, rpInitiatedLogout: { logoutSource } },
   findAccount: (context, sub) => ({ accountId: sub, claims: () => ({ sub, ...people[sub] }) }),
 });
 
-// Its own page would fetch fonts from elsewhere.
+// The default page would load external fonts.
 function logoutSource(context, form) {
   const button = '<button form="op.logoutForm" name="logout" value="yes">Leave</button>';
   context.body = `<!doctype html><link rel="icon" href="data:,">${form}${button}`;

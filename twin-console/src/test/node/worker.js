@@ -1,4 +1,5 @@
-// A worker with Camunda's client as it comes; WorkersIT does the same with the one for Java. It ends with its input.
+// A worker that uses Camunda's unmodified client; ExternalTaskClientsIT also tests the Java client. It exits when
+// standard input closes.
 import { BasicAuthInterceptor, Client, Variables } from 'camunda-external-task-client-js';
 
 const [baseUrl, username, password, topic] = process.argv.slice(2);

@@ -1,6 +1,6 @@
-// Reads a signed note with Go's own reader of signed notes and checks the lines of the keys it is given: Ed25519 by
-// golang.org/x/mod/sumdb/note, ECDSA by crypto/ecdsa as C2SP signed-note type 0x02 is used by others. Lines of other
-// keys are counted and passed over.
+// Parses a signed note with Go's library and verifies the signatures of the given keys: Ed25519 with
+// golang.org/x/mod/sumdb/note, and ECDSA (C2SP signed-note type 0x02, as other implementations use it) with
+// crypto/ecdsa. Signatures of other keys are counted and skipped.
 //
 //	go run main.go NOTE-FILE VERIFIER-KEY...
 package main

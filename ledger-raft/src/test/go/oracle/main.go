@@ -1,6 +1,7 @@
-// A foreign verifier: mirrors our log over HTTP, opens its checkpoint with golang.org/x/mod/sumdb/note and checks every
-// leaf with golang.org/x/mod/sumdb/tlog, then that the log extends 100 older sizes. Arguments: address of the log,
-// verifier key, folder to mirror to, seed.
+// An independent verifier. It mirrors the log over HTTP, opens its checkpoint with golang.org/x/mod/sumdb/note, and
+// uses golang.org/x/mod/sumdb/tlog to verify every leaf and consistency with 100 older sizes.
+//
+// Arguments: log URL, verifier key, mirror directory, seed.
 package main
 
 import (
@@ -62,7 +63,7 @@ func (t tiles) ReadTiles(wanted []tlog.Tile) ([][]byte, error) {
 	return all, nil
 }
 
-// number writes an index as C2SP tlog-tiles does.
+// number formats an index as in C2SP tlog-tiles.
 func number(n int64, width int) string {
 	path := fmt.Sprintf("%03d", n%1000)
 	for n >= 1000 {
@@ -90,7 +91,7 @@ func (t tiles) entries(bundle int64, width int) [][]byte {
 	return all
 }
 
-// readOnce takes all hashes of the tree from its tiles. Asked for each proof, tlog would hash these again every time.
+// readOnce loads all tree hashes from the tiles. Otherwise tlog would hash the tiles again for every proof.
 func readOnce(tree tlog.Tree, log tiles) tlog.HashReader {
 	indexes := make([]int64, tlog.StoredHashIndex(0, tree.N))
 	for i := range indexes {

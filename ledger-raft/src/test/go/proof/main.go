@@ -1,5 +1,5 @@
-// Checks a C2SP tlog-proof with nothing of ours in it: the checkpoint with golang.org/x/mod/sumdb/note, the inclusion of
-// the entry with golang.org/x/mod/sumdb/tlog.
+// Verifies a C2SP tlog-proof without Chancery code: the checkpoint with golang.org/x/mod/sumdb/note, and the entry's
+// inclusion with golang.org/x/mod/sumdb/tlog.
 //
 //	go run main.go PROOF-FILE ENTRY-FILE VERIFIER-KEY
 package main

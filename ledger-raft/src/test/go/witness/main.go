@@ -1,7 +1,7 @@
-// A foreign reader of a witness: fetches the checkpoint that the witness cosigned last (C2SP tlog-witness, monitoring
-// prefix) and opens it with golang.org/x/mod/sumdb/note, which knows signed notes but not cosignatures: those are
-// verified by package cosigner beside this one. Arguments: address of the witness, verifier
-// key of the log, verifier key of the witness.
+// An independent witness client. It fetches the latest cosigned checkpoint (C2SP tlog-witness, monitoring prefix) and
+// opens it with golang.org/x/mod/sumdb/note. That package lacks cosignatures, so package cosigner verifies them.
+//
+// Arguments: witness URL, the log's verifier key, the witness's verifier key.
 package main
 
 import (

@@ -9,13 +9,13 @@ document.head.append(style);
 
 const TALLEST = 560;
 const LOWEST = 220;
-/** Below this the names of tasks cannot be read, so the diagram begins where the case stands. */
+/** Task names are unreadable below this zoom, so the diagram opens at the active elements instead. */
 const READABLE = 0.6;
 const AROUND = 50;
 
 /**
- * A BPMN diagram with the places where a case stands and the path it took.
- * The wheel scrolls the page, never the diagram; buttons zoom.
+ * A BPMN diagram that highlights a case's active elements and the path it took. The mouse wheel scrolls the page, never
+ * the diagram; buttons zoom.
  */
 class ChanceryDiagram extends HTMLElement {
   /** @param {{xml: string, label: string, names: object, tokens: string[], passed: string[], incidents: string[], marks: object[]}} what */
@@ -26,7 +26,7 @@ class ChanceryDiagram extends HTMLElement {
       this.imported = this.draw(given);
     }
     await this.imported;
-    if (this.xml !== given.xml || !this.viewer) return; // another was asked for meanwhile
+    if (this.xml !== given.xml || !this.viewer) return; // superseded by a newer request
     this.mark(given);
     this.note(given.marks);
     this.stands = (given.tokens ?? []).filter((id) => this.isWork(id));
@@ -57,7 +57,7 @@ class ChanceryDiagram extends HTMLElement {
         if (elementsById?.[id]) elementsById[id].name = name;
       }
     });
-    // notes keep their size, so the smaller the diagram is drawn, the fewer have room (figures.css)
+    // overlays keep their size, so fewer fit at a lower zoom (figures.css)
     this.viewer.on('canvas.viewbox.changed', ({ viewbox: { scale } }) => {
       this.dataset.zoom = scale < 0.25 ? 'far' : scale < READABLE ? 'middle' : 'near';
     });
@@ -90,7 +90,7 @@ class ChanceryDiagram extends HTMLElement {
     }
   }
 
-  /** What lies in a subprocess that is folded, or was never drawn, is told by the words beside the diagram alone. */
+  /** Elements in a collapsed subprocess or without a shape appear only in the text beside the diagram. */
   note(marks = []) {
     const elements = this.viewer.get('elementRegistry');
     for (const { element, tone, notes } of marks.filter((mark) => elements.get(mark.element))) {
@@ -105,7 +105,7 @@ class ChanceryDiagram extends HTMLElement {
         note.textContent = text;
         if (icon) note.dataset.icon = icon;
       }
-      // legible also while the whole diagram is in sight
+      // stays readable when zoomed out
       const position = { top: 0, left: (elements.get(element).width ?? 0) / 2 };
       this.viewer.get('overlays').add(element, { position, scale: { min: 0.8 }, html });
     }
@@ -141,7 +141,7 @@ class ChanceryDiagram extends HTMLElement {
     return /Task$|Activity$/.test(this.viewer.get('elementRegistry').get(id)?.type ?? '');
   }
 
-  /** As a reader finds it: the whole if that can be read, else where the case stands. */
+  /** Sets the initial viewport: the whole diagram if it is readable, otherwise the active elements. */
   fit() {
     if (!this.viewer || this.offsetWidth === 0 || this.zoomed) return;
     if (this.stands?.length && this.wholeScale() < READABLE) this.showStands();
@@ -152,7 +152,7 @@ class ChanceryDiagram extends HTMLElement {
     return Math.min(1, this.offsetWidth / (this.viewer.get('canvas').viewbox().inner.width + 40));
   }
 
-  /** The whole diagram at the height its shape asks for. */
+  /** Shows the whole diagram, at the height that its aspect ratio requires. */
   showWhole(asked = false) {
     this.zoomed = asked;
     const canvas = this.viewer.get('canvas');
@@ -161,7 +161,7 @@ class ChanceryDiagram extends HTMLElement {
     canvas.zoom('fit-viewport', 'auto');
   }
 
-  /** The tasks that are open, near enough to be read. */
+  /** Shows the open tasks at a readable zoom. */
   showStands(asked = false) {
     this.zoomed = asked;
     const canvas = this.viewer.get('canvas');
@@ -189,7 +189,7 @@ class ChanceryDiagram extends HTMLElement {
   }
 
   disconnectedCallback() {
-    // A layout moves its content about while it builds; only an element that stays away is done with.
+    // Layouts reattach their content while rendering, so clean up only if the element stays detached.
     setTimeout(() => {
       if (this.isConnected) return;
       this.resizes?.disconnect();

@@ -13,11 +13,11 @@ import fontCss from 'dmn-js/dist/assets/dmn-font/css/dmn-embedded.css?inline';
 import { addStyle, COLOURS, make } from '../process/page.js';
 import { afterDrawing, button, showMarks, translator } from './parts.js';
 
-// The font is there twice: as data, and as files for browsers of the past. Vaadin hands over no string.
+// The font is included twice: inline, and as files for old browsers. Vaadin's import is not a plain string.
 const font = String(fontCss).replace(/@font-face\s*{[^}]*\.eot[^}]*}/, '');
 addStyle(diagramCss, sharedCss, drdCss, tableCss, controlsCss, literalCss, boxedCss, boxedControlsCss, font);
 
-/** Not `date`: of that the engine makes a date with a time, which no date that the editor writes would match. */
+/** Excludes `date`: the engine converts it to a date-time, which no date written by the editor would match. */
 const TYPES = ['string', 'boolean', 'integer', 'number', 'dateTime', 'Any'];
 const VIEWERS = ['drd', 'decisionTable', 'literalExpression', 'boxedExpression'];
 
@@ -50,7 +50,7 @@ export class DecisionBoard {
     let { warnings } = await this.#read(this.given.editable ? Modeler : Viewer);
     warnings = warnings.filter(({ message }) => /^unparsable content/.test(message));
     if (this.given.editable && warnings.length > 0) {
-      // What dmn-js has not understood, it would not write again.
+      // dmn-js would drop whatever it could not parse when saving.
       await this.#read(Viewer);
       this.bar.after(make('p', { class: 'file-said', role: 'alert' }, `${this.t('foreign')} (${warnings[0].message})`));
     } else if (this.given.editable) {
@@ -111,7 +111,7 @@ export class DecisionBoard {
       viewer.on('commandStack.changed', ({ trigger }) => trigger === 'clear' || this.listener.changed());
       if (type !== 'drd') return;
       viewer.on('selection.changed', ({ newSelection }) => this.#choose(newSelection[0]?.id ?? ''));
-      // Plain Operaton deploys no decision without it.
+      // Standard Operaton requires it to deploy a decision.
       viewer.on('commandStack.shape.create.executed', ({ context: { shape } }) => {
         if (shape.type === 'dmn:Decision') shape.businessObject.historyTimeToLive ??= 'P3650D';
       });
@@ -174,7 +174,7 @@ export class DecisionBoard {
 
 const idsOfRule = (rule) => [rule, ...(rule.inputEntry ?? []), ...(rule.outputEntry ?? [])].map(({ id }) => id);
 
-/** Of a decision and all that stands in it. */
+/** Covers a decision and all its children. */
 function idsOf({ element }) {
   const logic = element.decisionLogic ?? {};
   const columns = [...(logic.input ?? []), ...(logic.output ?? [])];

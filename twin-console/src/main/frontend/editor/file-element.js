@@ -1,15 +1,15 @@
-/** After the last change of several; longer than the modeler's panel holds back what is typed. */
+/** Debounce delay. Must exceed the input debounce of the modeler's properties panel. */
 const QUIET_MILLIS = 1200;
 
 /**
- * The browser's half of `FileEditor`. The libraries are fetched when the first file is shown, so the editors of other files do
- * not wait for them. It has `data-ready` once it can be worked with, and `data-unsent` until the server has all changes.
+ * The client side of `DraftFileEditor`. Libraries load when the first file is shown, so other editors do not wait for
+ * them. The element has `data-ready` once it is usable, and `data-unsent` until the server has all changes.
  *
- * @param {() => Promise<Function>} load gives the class of the board, which draws one file
+ * @param {() => Promise<Function>} load loads the editor class, which renders one file
  */
 export const fileElement = (load) =>
   class extends HTMLElement {
-    /** What the server asks for is done in its order. */
+    /** Runs the server's calls in order. */
     #queue = Promise.resolve();
     #timer;
     #shows = 0;
@@ -17,7 +17,7 @@ export const fileElement = (load) =>
     #given;
     #untouched;
     #sent;
-    /** The server's, to what was sent last. */
+    /** The server's response to the last update. */
     #answer;
 
     show(what) {
@@ -61,7 +61,7 @@ export const fileElement = (load) =>
     }
 
     disconnectedCallback() {
-      // A layout moves its content about while it builds; only an element that stays away is done with.
+      // Layouts reattach their content while rendering, so clean up only if the element stays detached.
       setTimeout(() => this.isConnected || this.#next(() => this.#close()));
     }
 
@@ -80,14 +80,14 @@ export const fileElement = (load) =>
       const written = await this.#written();
       if (written !== this.#sent) this.#answer = this.$server.changed(this.#given.opening, written);
       this.#sent = written;
-      // Not awaited: the server takes calls in their order, and answers none while it decides on a navigation.
+      // Not awaited: the server handles calls in order, and does not respond while a navigation is pending.
       this.#answer.then(
         () => changes === this.#changes && this.removeAttribute('data-unsent'),
         () => (this.#sent = undefined),
       );
     }
 
-    /** A library writes a file in its own way; that alone is no change. */
+    /** Reformatting by a library does not count as a change. */
     async #written() {
       const { content, texts } = await this.board.written();
       return JSON.stringify({ content: content === this.#untouched ? undefined : content, texts });

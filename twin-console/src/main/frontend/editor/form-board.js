@@ -9,13 +9,13 @@ import { afterDrawing, button, showMarks, translator } from './parts.js';
 
 addStyle(editorCss, dragCss);
 
-/** What `engine.form` takes, and a form of a public service needs. */
+/** The field types that the engine supports and public service forms need. */
 const PALETTE = [...VALUES, 'group', 'text', 'separator'];
-/** form-js speaks English only, here too. */
+/** The form-js editor has no localisation either. */
 const SAYINGS =
   '.fjs-empty-component-text, .fjs-empty-editor-card > :is(h2, span), .fjs-select-placeholder, .fjs-repeat-render-footer span';
 
-/** A form on the canvas of form-js, with a palette and a panel of ours, and as its users will see it. */
+/** The form editor: the form-js canvas with our own palette, properties panel and preview. */
 export class FormBoard {
   #marks = [];
   #editing = false;
@@ -38,7 +38,7 @@ export class FormBoard {
     } else {
       this.desk.classList.add('read-only');
       for (const type of ['pointerdown', 'mousedown', 'touchstart']) {
-        this.canvas.addEventListener(type, (event) => event.stopPropagation(), true); // nothing is dragged
+        this.canvas.addEventListener(type, (event) => event.stopPropagation(), true); // disables dragging
       }
     }
     this.said = make('p', { class: 'file-said', role: 'status' });
@@ -81,7 +81,7 @@ export class FormBoard {
     return { content: `${JSON.stringify(schema, null, 2)}\n`, texts };
   }
 
-  /** A line of the panel is taken when it is left. */
+  /** The panel's inputs commit on blur. */
   endTyping() {
     const focused = document.activeElement;
     if (this.panel.element.contains(focused) && focused.matches('input')) {
@@ -116,7 +116,7 @@ export class FormBoard {
     return Boolean(parent) && (parent.type === 'dynamiclist' || this.isInList(parent));
   }
 
-  /** For the panel, which stays as it is meanwhile. */
+  /** Applies an edit from the panel without re-rendering the panel. */
   edit(field, properties) {
     this.#editing = true;
     try {
@@ -126,7 +126,7 @@ export class FormBoard {
     }
   }
 
-  /** Into a row of its own, past the row before or after; a field that shares its row only leaves it. */
+  /** Moves a field to its own row, past the previous or next row. A field that shares a row only leaves that row. */
   move(field, direction) {
     const parent = this.#parent(field);
     const layouter = this.editor.get('formLayouter');
@@ -152,7 +152,7 @@ export class FormBoard {
     return { value, ...this.words.saying({}, 'label', this.#fresh('option')) };
   }
 
-  /** form-js lets these be dragged onto the canvas, by their classes. */
+  /** The class names let form-js drag these onto the canvas. */
   #palette() {
     const entries = PALETTE.map((type) =>
       button(this.t(`type.${type}`), () => this.#add(type), {
@@ -165,7 +165,7 @@ export class FormBoard {
     return make('div', { ...attributes, 'aria-label': this.t('add') }, make('span', {}, this.t('add')), ...entries);
   }
 
-  /** Into the selected group or list; else below the selected field's row, or at the end. */
+  /** Inserts into the selected group or list; otherwise below the selected field's row, or at the end. */
   #add(type) {
     const selected = this.#selected();
     const beside = selected && !selected.components;
@@ -178,7 +178,7 @@ export class FormBoard {
     this.panel.element.querySelector('input, textarea')?.select();
   }
 
-  /** A new field is personal until its author says otherwise, and has words in both languages. */
+  /** A new field is personal by default, and has a label in both languages. */
   #prepare(field) {
     const say = (property, what) => Object.assign(field, this.words.saying(field, property, this.#fresh(what)));
     if (field.type === 'text') say('text', 'text');
@@ -235,7 +235,7 @@ export class FormBoard {
   }
 }
 
-/** What findings and comments call a field. */
+/** The id by which findings and comments refer to a field. */
 const nameOf = (field) => field.key ?? field.path ?? field.id;
 
 function unused(stem, taken) {

@@ -2,7 +2,7 @@ import { make } from '../process/page.js';
 import { labelOf, LANGUAGES } from './form-words.js';
 import { button } from './parts.js';
 
-// org.chancery.engine.form.FormSchema
+// see FormSchema
 const KEY = /^[A-Za-z_][A-Za-z0-9_]{0,63}$/;
 const SUBJECT = /^([A-Za-z][A-Za-z0-9]{0,63})?$/;
 const RESERVED = ['applicant', 'caseNumber', 'organisation'];
@@ -16,8 +16,8 @@ export const VALUES = [...TEXTS, 'number', 'checkbox', 'datetime', ...OPTIONS, '
 const nameOf = (property, language) => `${property === 'dateLabel' ? 'label' : property}-${language}`;
 
 /**
- * What can be said of one field, in plain words: what the engine heeds, and nothing else. It changes one property at a
- * time, so whatever else a field has stays as it is.
+ * The properties panel of a form field. It offers only the properties that the engine uses, and changes one at a time,
+ * so all others are preserved.
  */
 export class FormPanel {
   constructor(board) {
@@ -26,12 +26,12 @@ export class FormPanel {
     this.element = make('div', { class: 'form-properties', role: 'group', 'aria-label': this.t('properties'), tabindex: 0 });
   }
 
-  /** @param field none if none is selected */
+  /** @param field the selected field, if any */
   show(field) {
     const focused = this.element.contains(document.activeElement) && document.activeElement.id;
     const scrolled = field === this.field ? this.element.scrollTop : 0;
     this.field = field;
-    this.drawing = true; // a control that is taken away while it has the focus tells of a change
+    this.drawing = true; // removing a focused control fires a change event
     this.element.replaceChildren(
       ...(field ? this.#sections(field).filter(Boolean) : [make('p', { class: 'muted' }, this.t('nothing-selected'))]),
     );
@@ -85,7 +85,7 @@ export class FormPanel {
     const subjects = ['notes', ...(field.type === 'dynamiclist' ? ['each'] : []), ...this.board.given.subjects];
     return [
       this.#choice('privacy', privacy, ['personal', 'public'], (chosen) => {
-        // The engine refuses a subject of what is public, and a title that is personal.
+        // The engine rejects a data subject on a public field, and a personal field as the title.
         this.#set('properties', { privacy: chosen, [chosen === 'public' ? 'subject' : 'title']: undefined });
         this.show(field);
       }),
@@ -183,7 +183,7 @@ export class FormPanel {
     ];
   }
 
-  /** Changes some entries of one of the field's objects; what is empty is taken out. */
+  /** Updates entries of an object-valued property, removing empty ones. */
   #set(property, entries) {
     const all = { ...this.field[property], ...entries };
     Object.keys(entries).forEach((name) => entries[name] || entries[name] === 0 || delete all[name]);
@@ -196,7 +196,11 @@ export class FormPanel {
     return section;
   }
 
-  /** A line that is taken when it is left. @param take answers with the key of a problem, or with nothing */
+  /**
+   * A text input that commits on blur.
+   *
+   * @param take applies the value; returns an error's message key, or nothing
+   */
   #checked(name, value, take, suggestions) {
     const control = make('input', { autocomplete: 'off', spellcheck: false });
     control.value = value ?? '';
@@ -215,7 +219,7 @@ export class FormPanel {
     );
   }
 
-  /** @param options values that have a text of ours, or pairs of value and text; the present value is always among them */
+  /** @param options values that have a message, or value-label pairs; the current value is always included */
   #choice(name, value, options, take) {
     const said = (one) => this.board.given.words[`${name}.${one || 'none'}`] ?? one;
     const pairs = new Map(options.map((one) => (Array.isArray(one) ? one : [one, said(one)])));

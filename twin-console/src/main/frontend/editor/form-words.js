@@ -1,14 +1,14 @@
 /**
- * A form's words stand in the service's texts, in two languages; the schema has the Chinese ones once more, for who
- * reads it without them. While it is edited, a field or option carries them all in `_words`, so that they are undone,
- * moved and renamed with it, and its own properties show the reader's language. `_order` keeps the properties in
- * the file's order, which form-js would change.
+ * A form's texts are stored in the service's bundles, in two languages. The schema repeats the Chinese ones for tools
+ * that lack the bundles. During editing, each field or option holds all its texts in `_words`, so they follow undo,
+ * move and rename, while its own properties show the user's language. `_order` preserves the file's property order,
+ * which form-js would change.
  */
 export const LANGUAGES = ['zh_CN', 'en'];
 
 export const labelOf = (field) => (field.type === 'datetime' ? 'dateLabel' : 'label');
 
-/** Property to key of its text, as `console.form.FormTexts` looks for them. */
+/** Maps properties to message keys, as FormSchemaLocalizer does. */
 function keysOf(field) {
   const name = field.key ?? field.path ?? field.id;
   return { [labelOf(field)]: `field.${name}`, description: `help.${name}`, text: `text.${field.id}` };
@@ -23,7 +23,7 @@ export class FormWords {
     this.language = language;
   }
 
-  /** The schema as it is edited. */
+  /** Returns the schema prepared for editing. */
   dressed(schema) {
     const dress = (field) => {
       const dressed = { ...field, _order: Object.keys(field), ...this.#looked(field, keysOf(field)) };
@@ -36,7 +36,7 @@ export class FormWords {
     return { ...schema, _order: Object.keys(schema), components: (schema.components ?? []).map(dress) };
   }
 
-  /** @returns the schema as it is kept, and those of its texts that differ from the service's, by language */
+  /** @returns the schema to store, and the texts that differ from the service's, by language */
   parted(edited) {
     const texts = Object.fromEntries(LANGUAGES.map((language) => [language, {}]));
     const strip = ({ _words, _order = ['type', 'id', 'key', 'path'], ...rest }, keys) => {
@@ -59,20 +59,23 @@ export class FormWords {
     return { schema: part(edited), texts };
   }
 
-  /** What a field or option says in one language. */
+  /** Returns a field's or option's text in one language. */
   said(holder, property, language) {
     const words = holder._words?.[property];
     return words?.[language] ?? (language === LANGUAGES[0] ? words?.own : undefined) ?? '';
   }
 
-  /** @param said language to text @returns the properties that make a field or option say so */
+  /**
+   * @param said texts by language
+   * @returns the properties that give a field or option these texts
+   */
   saying(holder, property, said) {
     const words = { ...holder._words?.[property], ...said };
     if (LANGUAGES[0] in said) words.own = said[LANGUAGES[0]] || undefined;
     return { [property]: this.#shown(words), _words: { ...holder._words, [property]: words } };
   }
 
-  /** A key that the service has words for already, as when another form takes that field in, brings them along. */
+  /** Reuses the service's existing texts for a key, for example if another form has the same field. */
   adopting(field) {
     let adopted = { _words: field._words };
     for (const [property, key] of Object.entries(keysOf(field))) {

@@ -2,7 +2,7 @@ import { make } from '../process/page.js';
 
 const GRAVEST_FIRST = ['ERROR', 'WARNING', 'COMMENT'];
 
-/** A text of ours by its key, or one of a library by its English words. */
+/** Looks up our messages by key, and a library's by their English text. */
 export function translator(words) {
   const known = new Map(Object.entries(words));
   const keyOf = (english) => english.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '');
@@ -19,7 +19,7 @@ export function button(text, act, attributes = {}) {
   return made;
 }
 
-/** The style sheet draws a sign for the gravest of them; the title tells them all. */
+/** The style sheet shows an icon for the most severe marker; the tooltip lists all. */
 export function showMarks(element, marks) {
   const kind = GRAVEST_FIRST.find((one) => marks.some((mark) => mark.kind === one));
   if (kind) {
@@ -31,7 +31,11 @@ export function showMarks(element, marks) {
   }
 }
 
-/** The libraries draw when they like. @returns {MutationObserver} */
+/**
+ * Calls back after rendering, which the libraries do asynchronously.
+ *
+ * @returns {MutationObserver}
+ */
 export function afterDrawing(element, act) {
   const observer = new MutationObserver(act);
   observer.observe(element, { childList: true, subtree: true });

@@ -2,7 +2,7 @@ import { make } from '../process/page.js';
 import { button, showMarks, translator } from './parts.js';
 
 const KEY = /^[\w.-]{1,200}$/;
-/** Rows that are drawn at once; the search finds the others. */
+/** The maximum number of rows rendered. Search finds the others. */
 const MOST = 1000;
 
 /** A service's texts, the languages side by side. */

@@ -7,7 +7,7 @@ const style = document.createElement('style');
 style.textContent = baseCss + pickerCss;
 document.head.prepend(style);
 
-// form-js speaks English only: what it may say, and the key of our text for it.
+// form-js has no localisation, so this maps its English messages to our message keys.
 const SAYINGS = [
   [/^Field is required\.$/, 'required'],
   [/^Field must match pattern/, 'pattern'],
@@ -19,7 +19,7 @@ const SAYINGS = [
   [/valid\s+international phone/, 'phone'],
   [/not a number/, 'number'],
 ];
-// org.chancery.engine.form.FormInputValidator.MAX_TEXT
+// FormInputValidator.MAX_TEXT
 const LONGEST = 4000;
 const WORDS = { Select: 'select', Search: 'search', 'Add new': 'add', 'No results': 'none' };
 const NUMBERED = /^Remove list item (\d+)$/;
@@ -45,7 +45,7 @@ class ChanceryForm extends HTMLElement {
     this.typed = typed;
     if (!typed.isEmpty) this.sayRestored();
     await this.form.importSchema(schema, { ...data, ...typed.values });
-    // form-js also tells of the blanks and defaults that it begins with; nobody typed those.
+    // form-js also reports its initial blanks and defaults, which are not user input.
     const begun = JSON.stringify(this.form._getState().data);
     this.form.on('changed', (change) => {
       const untouched = typed.isEmpty && JSON.stringify(change.data) === begun;
@@ -95,7 +95,7 @@ class ChanceryForm extends HTMLElement {
     }
   }
 
-  /** Validates and answers with a 'form-submit' event: the data, and each problem in the order of the form. */
+  /** Validates the form and fires 'form-submit' with the data and the errors, in field order. */
   submit() {
     const { data, errors } = this.form.submit();
     const problems = [];
@@ -120,7 +120,7 @@ class ChanceryForm extends HTMLElement {
       }
     }
     problems.push(...this.tooLong(data));
-    // what is not accepted here is not sent either: it may be as long as a book
+    // invalid input is not sent, because it could be huge
     const sent = problems.length ? {} : data;
     this.dispatchEvent(
       new CustomEvent('form-submit', {
@@ -135,7 +135,7 @@ class ChanceryForm extends HTMLElement {
     return parent?.type === 'dynamiclist' ? parent : parent?.type === 'group' ? this.listOf(parent) : undefined;
   }
 
-  /** Texts beyond what any field may hold, where the schema sets no bound of its own. */
+  /** Finds texts over the global length limit, in fields without a limit of their own. */
   tooLong(data) {
     const text = this.translate(`Field must have maximum length of ${LONGEST}.`);
     return this.fields()
@@ -143,7 +143,7 @@ class ChanceryForm extends HTMLElement {
       .map(({ key, label }) => ({ field: key, label: label ?? key, text }));
   }
 
-  /** @param {string} problems JSON of {field: [texts]}: what the server found; fields of lists as list[0].field */
+  /** @param {string} problems the server's errors as JSON of {field: [texts]}; list fields are named list[0].field */
   mark(problems) {
     const errors = {};
     const fields = this.fields();
@@ -174,7 +174,7 @@ class ChanceryForm extends HTMLElement {
   }
 
   disconnectedCallback() {
-    // A layout moves its content about while it builds; only an element that stays away is done with.
+    // Layouts reattach their content while rendering, so clean up only if the element stays detached.
     setTimeout(() => {
       if (this.isConnected) return;
       this.words?.disconnect();

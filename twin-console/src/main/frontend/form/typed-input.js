@@ -1,11 +1,11 @@
 /**
- * What is typed into one form and not sent yet, in this tab's own storage: it outlives the page, not the tab. With it goes
- * the name of the attempt to send it, so that what a server took before it died is not taken twice.
+ * Keeps a form's unsent input in session storage, which survives a reload but not closing the tab. The idempotency key
+ * is stored with it, so a submission that a server accepted before crashing is not applied twice.
  */
 export class TypedInput {
   /**
-   * @param {string} place where the storage has it; none if nothing is to be kept
-   * @param {object} given the values that the form begins with
+   * @param {string} place the storage key; without one, nothing is stored
+   * @param {object} given the form's initial values
    */
   constructor(place, given) {
     this.place = place;
@@ -19,7 +19,7 @@ export class TypedInput {
     return Object.keys(this.values).length === 0;
   }
 
-  /** Keeps what differs from the values given: those may have changed when the form comes back. */
+  /** Stores only the differences from the initial values, which may have changed when the form is reopened. */
   keep(data) {
     if (!this.place) return;
     this.values = Object.fromEntries(
@@ -28,7 +28,7 @@ export class TypedInput {
     try {
       sessionStorage.setItem(this.place, JSON.stringify({ values: this.values, attempt: this.attempt }));
     } catch {
-      // a browser that keeps nothing, or no more: the form works without
+      // storage is disabled or full; the form works without it
     }
   }
 }
@@ -41,7 +41,7 @@ function read(place) {
   }
 }
 
-/** Random; randomUUID is there over TLS only. */
+/** A random id. randomUUID is available only in secure contexts. */
 function name() {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 }

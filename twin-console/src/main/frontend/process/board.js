@@ -25,7 +25,7 @@ import { translateWithin, translator } from './words.js';
 
 addStyle(diagramCss, bpmnCss, fontCss, panelCss, templatesCss);
 
-/** Below this the names of tasks cannot be read, so a large diagram opens where it begins. */
+/** Task names are unreadable below this zoom, so a large diagram opens at its start. */
 const READABLE = 0.7;
 const PALETTE = 130;
 
@@ -79,7 +79,7 @@ export class Board {
     this.look(place);
   }
 
-  /** A label has the width of the file's own name, two Chinese characters perhaps, and words would be cut to that. */
+  /** A label is sized for the name in the file, perhaps two Chinese characters, which would break longer words. */
   makeRoom(label) {
     const { name, ownWas } = label.businessObject;
     if (this.untouched || !label.labelTarget || !name || name === ownWas) return;
@@ -109,7 +109,7 @@ export class Board {
         this.listener.changed();
       });
     }
-    // Plain Operaton deploys no process without it, and a new pool brings one.
+    // Standard Operaton requires it to deploy a process, and a new pool adds a process.
     this.modeler.on('commandStack.shape.create.executed', ({ context: { shape } }) => {
       const process = shape.businessObject.processRef;
       if (process && !process.isExecutable) process.historyTimeToLive ??= 'P3650D';
@@ -122,7 +122,7 @@ export class Board {
     this.resizes.observe(this.canvas);
   }
 
-  /** Where the reader was, so that another's save does not move the diagram under their eyes. */
+  /** Returns the view to restore, so that another user's save does not move the diagram. */
   place() {
     const canvas = this.modeler.get('canvas');
     return { root: canvas.getRootElement().id, box: canvas.viewbox(), selected: this.selected };
@@ -165,14 +165,14 @@ export class Board {
 
   endTyping() {
     this.modeler.get('directEditing').complete();
-    // A field of the panel holds back what is typed for a while, or until it is left.
+    // The panel's fields commit their input after a delay or on blur.
     if (this.host.hasAttribute('data-unsent') && this.typedIn === document.activeElement) {
       ['blur', 'focusout'].forEach((left) => this.typedIn.dispatchEvent(new FocusEvent(left)));
     }
     this.typedIn = undefined;
   }
 
-  /** The file, which is the very text that was given while nothing in it differs, and the names that differ. */
+  /** Returns the file and the changed names. An unchanged file is returned exactly as it was loaded. */
   async written() {
     const xml = await this.serialised();
     return {

@@ -3,8 +3,10 @@ import { useService } from 'bpmn-js-properties-panel';
 
 /**
  * An entry of the properties panel.
- * @param {{label: string, hint?: string, get: Function, set: Function, options?: object, lines?: boolean, validate?: Function}} field
- *   `options` are value to text; a value that is none of them is offered too, so that it is seen and kept
+ *
+ * @param {{label: string, hint?: string, get: Function, set: Function, options?: object, lines?: boolean, validate?:
+ *   Function}} field `options` maps values to labels; an unlisted current value is offered too, so that it stays
+ *   visible and is kept
  */
 export const entry = (id, field) => ({ id, field, component: Entry, isEdited: (input) => Boolean(input?.value) });
 
@@ -29,7 +31,7 @@ function Entry({ element, id, field }) {
   return SelectEntry({ ...common, getOptions: () => options.map(([value, label]) => ({ value, label })) });
 }
 
-/** The library's own choice without some of its options, unless the file has one of them now. */
+/** Removes options from one of the library's select entries, unless the file currently uses them. */
 export const without = (original, refused) => ({ ...original, refused, original: original.component, component: Narrowed });
 
 function Narrowed(props) {

@@ -5,7 +5,7 @@ export const properties = (owner) => holders(owner).flatMap((holder) => holder.v
 
 export const property = (owner, name) => properties(owner).find((one) => one.name === name);
 
-/** The command that sets one, or takes it away if there is no value; one step to undo. */
+/** Returns a command that sets a property, or removes it if the value is empty, as one undo step. */
 export function setProperty(injector, element, owner, name, value) {
   const update = (target, changes) => injector.get('modeling').updateModdleProperties(element, target, changes);
   const create = (type, attributes, $parent) => Object.assign(injector.get('bpmnFactory').create(type, attributes), { $parent });

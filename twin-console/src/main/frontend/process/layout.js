@@ -1,7 +1,7 @@
 import { layoutProcess } from 'bpmn-auto-layout';
 import { parse, text } from './remainder.js';
 
-/** The same model with a diagram of its first process. */
+/** Returns the model with a generated diagram of its first process. */
 export async function laidOut(xml) {
   // The library follows the flows by <incoming> and <outgoing>, which a file need not have.
   const linked = parse(xml);

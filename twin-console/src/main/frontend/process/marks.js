@@ -2,7 +2,7 @@ import { make } from './page.js';
 
 const SIGNS = { ERROR: '✕', WARNING: '!', COMMENT: '…' };
 
-/** What the server found and colleagues wrote, as signs on the elements. The lists below the editor say the same. */
+/** Shows findings and comments as markers on the elements. The lists below the editor have the same content. */
 export function showMarks(modeler, marks, t) {
   const overlays = modeler.get('overlays');
   const elements = modeler.get('elementRegistry');
@@ -20,7 +20,7 @@ export function showMarks(modeler, marks, t) {
   }
 }
 
-/** A flow's box has corners where the flow is not. */
+/** The corners of a flow's bounding box may be far from the flow. */
 function corner({ waypoints }) {
   if (!waypoints) return { top: -12, left: -10 };
   const [from, to] = waypoints;

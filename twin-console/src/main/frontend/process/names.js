@@ -1,7 +1,7 @@
 /**
- * An element has three names: the file's own, and one in each file of texts. The canvas shows and edits the one in the
- * reader's language. The others ride along on the element, where undo, copy and a change of type carry them, and are never
- * written into the file. A name that was the same as a changed one changes with it.
+ * An element has three names: one in the BPMN file and one in each message bundle. The canvas shows and edits the one
+ * in the user's language. The others are kept on the element, so they survive undo, copy and type changes, but are
+ * never written to the file. Names that were equal change together.
  */
 export const namesSchema = {
   name: 'Names',
@@ -39,7 +39,7 @@ function now({ name, ownWas, mineWas, otherWas, otherName }) {
 export const otherName = (element) => element.otherName ?? now(element).other;
 
 export class Names {
-  /** @param {{mine: object, other: object}} [texts] element id to name; none if the process has no files of texts */
+  /** @param {{mine: object, other: object}} [texts] names by element id; absent if the process has no bundles */
   constructor(texts) {
     this.kept = Boolean(texts);
     this.texts = { mine: new Map(Object.entries(texts?.mine ?? {})), other: new Map(Object.entries(texts?.other ?? {})) };
@@ -56,7 +56,7 @@ export class Names {
     }
   }
 
-  /** @param write reads the model before it returns */
+  /** @param write must read the model synchronously */
   asInFile(definitions, write) {
     const shown = named(definitions).map((element) => [element, element.name]);
     shown.forEach(([element]) => (element.name = now(element).own));
@@ -67,7 +67,7 @@ export class Names {
     }
   }
 
-  /** Since it was shown, for each file of texts: id to name, empty if it has none any more. */
+  /** Returns the names changed since loading, by bundle and id. A removed name is empty. */
   changes(definitions) {
     const all = new Map([...this.ids.map((id) => [id, {}]), ...named(definitions).map((each) => [each.id, now(each)])]);
     const changed = (language) =>

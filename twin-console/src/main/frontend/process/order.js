@@ -3,13 +3,14 @@ const LISTS = ['rootElements', 'flowElements', 'laneSets', 'lanes', 'childLaneSe
 const within = (element) => [element, ...LISTS.flatMap((list) => element[list] ?? []).flatMap(within)];
 
 /**
- * bpmn-js lists what was moved last, but a gateway asks its flows in the order of the file.
- * @returns what brings all into the order that it has now, and new elements behind them
+ * bpmn-js puts moved elements last, but a gateway evaluates its flows in file order.
+ *
+ * @returns a function that restores the current order, with new elements at the end
  */
 export function keepOrder(definitions) {
   const lists = () => within(definitions).flatMap((owner) => ['flowElements', 'flowNodeRef'].map((name) => [owner[name] ?? [], name]));
   const ranks = { flowElements: new Map(), flowNodeRef: new Map() };
-  // By itself if its id was changed, by its id if its type was.
+  // Matches by identity if the id changed, and by id if the type changed.
   lists().forEach(([list, name]) => list.forEach((element, rank) => ranks[name].set(element, rank).set(element.id, rank)));
   return () => {
     for (const [list, name] of lists()) {

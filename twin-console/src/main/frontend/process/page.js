@@ -1,4 +1,4 @@
-/** An element of the page. Text is set as text: names come from the model. */
+/** Creates a DOM element. Text is never inserted as HTML, because names come from the model. */
 export function make(tag, attributes = {}, ...children) {
   const element = document.createElement(tag);
   Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, value));

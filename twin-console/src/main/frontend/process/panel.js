@@ -9,7 +9,7 @@ const LAST = 100;
 const APPLICANT = '${applicant}';
 const camunda = (...names) => names.map((name) => `CamundaPlatform__${name}`);
 
-/** What the engine refuses or never reads. What a file has of it stays in the file, and the checks name it. */
+/** Hides what the engine rejects or ignores. Existing values stay in the file, and validation reports them. */
 const HIDDEN_GROUPS = camunda(
   ...['Script', 'ConnectorInput', 'ConnectorOutput', 'FieldInjection', 'FormData', 'BusinessKey'],
   ...['CandidateStarter', 'Tasklist', 'StartInitiator'],
@@ -28,7 +28,7 @@ const TEMPLATED_GROUPS = camunda('Implementation', 'Form');
 
 const definition = ({ eventDefinitions }, type) => eventDefinitions?.find((one) => is(one, type));
 
-/** Turns the panel for Camunda 7 into one for this engine: less of what it refuses, and its own properties in words. */
+/** Adapts the Camunda 7 properties panel: removes unsupported entries and adds this engine's own properties. */
 class Panel {
   static $inject = ['injector', 'propertiesPanel', 'given', 'translate'];
 
@@ -97,9 +97,9 @@ class Panel {
     return this.attribute(element, 'otherName', { get: () => otherName(element.businessObject), set });
   }
 
-  /** To a form or decision of the draft: the one that is deployed with the process. */
+  /** A reference to one of the draft's forms or decisions, bound to the version deployed with the process. */
   reference(element, name, offer) {
-    const none = name === 'decisionRef' ? '' : undefined; // else the task would no longer be one that decides
+    const none = name === 'decisionRef' ? '' : undefined; // otherwise the task would stop being a decision task
     const set = (key) => this.update(element, { [name]: key ?? none, [`${name}Binding`]: key && 'deployment' });
     return this.attribute(element, name, { options: this.given.offers[offer], set });
   }

@@ -1,7 +1,7 @@
 const FIRST = 10_000;
 const BEGINNINGS = ['shape.move', 'resize', 'bendpoint.move', 'connectionSegment.move', 'create', 'connect', 'global-connect'];
 
-/** For who is not the editor: all can be selected and its properties read, and no command is carried out. */
+/** Read-only mode: elements can be selected and inspected, but no command is executed. */
 function ReadOnly(eventBus, commandStack, directEditing, config) {
   commandStack.execute = () => {};
   directEditing.activate = () => false;

@@ -13,7 +13,7 @@ export function parse(xml) {
 export const text = (document) =>
   [DECLARATION, ...[...document.childNodes].map((node) => new XMLSerializer().serializeToString(node)), ''].join('\n');
 
-/** For bpmn-js, which could not write again what bears Camunda's prefix in another namespace, as older files do. */
+/** Prepares a file for bpmn-js, which cannot write Camunda's prefix in another namespace, as older files use it. */
 export function readable(original) {
   const copy = original.cloneNode(true);
   const foreign = ({ prefix, namespaceURI }) => prefix === 'camunda' && namespaceURI !== CAMUNDA;
@@ -26,15 +26,15 @@ export function readable(original) {
 }
 
 /**
- * What bpmn-js does to a file by merely reading and writing it: it leaves out comments, what it does not know, references
- * to what is not in the file and values that are the default, and adds some of its own. That is found by comparing the file
- * with what it writes before any change, and undone in each later text wherever the user has not changed the same thing.
+ * Undoes the side effects of a bpmn-js round trip. The library drops comments, unknown content, unresolved references
+ * and default values, and adds some content of its own. Comparing the file with an export made before any edit finds
+ * these differences. Each later export has them reverted, except where the user changed the same thing.
  */
 export class Remainder {
-  /** Each takes the places of a later document. */
+  /** Each repair receives the element index of a later export. */
   #mends = [];
 
-  /** @param keepAdded whether elements that only `written` has are wanted, as a new layout is */
+  /** @param keepAdded whether to keep elements that only `written` has, such as a new layout */
   constructor(original, written, keepAdded) {
     const [had, kept] = [places(original), places(written)];
     const placeOf = new Map([...had, ...kept].map(([place, node]) => [node, place]));
@@ -60,7 +60,7 @@ export class Remainder {
   }
 }
 
-/** @returns whether all of its content is put back at once */
+/** @returns whether the element's content is restored as a whole */
 function compareValues(element, twin, mend) {
   const all = new Map([...twin.attributes, ...element.attributes].map((one) => [`${one.namespaceURI} ${one.localName}`, one]));
   for (const { namespaceURI, localName, name } of all.values()) {
@@ -73,7 +73,7 @@ function compareValues(element, twin, mend) {
       else later.setAttributeNS(namespaceURI, name, value(element));
     });
   }
-  // Text between elements it would gather in front of them.
+  // bpmn-js would move text between elements in front of them.
   const worded = [...element.childNodes].some((child) => child instanceof Text && child.data.trim());
   if (worded && element.innerHTML !== twin.innerHTML) {
     mend((later) => later.innerHTML === twin.innerHTML && later.replaceChildren(...element.cloneNode(true).childNodes));
@@ -82,7 +82,7 @@ function compareValues(element, twin, mend) {
   return false;
 }
 
-/** Each goes back behind the last of its elder siblings that is still there. */
+/** Reinserts each node after its nearest preceding sibling that still exists. */
 function findLost(node, keptAt, mend) {
   const elders = [];
   const lost = [];
@@ -101,7 +101,7 @@ function findLost(node, keptAt, mend) {
   }
 }
 
-/** Each element by its id, a reference by its target, any other by its rank among its like. */
+/** Indexes elements by id, references by target, and all others by position among siblings of the same name. */
 function places(document) {
   const all = new Map();
   const walk = (node, place) => {

@@ -6,7 +6,7 @@ import { translateWithin } from './words.js';
 
 addStyle(tokensCss);
 
-/** The library's log and messages write names of elements into the page as HTML, and its colours are for daylight only. */
+/** The library's log and notifications insert element names as HTML, and its colours suit only the light theme. */
 const LEFT_OUT = {
   log: ['value', { log() {}, toggle() {}, clear() {} }],
   notifications: ['value', { showNotification() {}, removeAll() {} }],
@@ -14,8 +14,8 @@ const LEFT_OUT = {
 };
 
 /**
- * Tokens that run through a copy of the diagram, by the library's idea of BPMN: no condition is evaluated and no engine
- * asked. A copy, since the library paints its colours into the model.
+ * Token simulation with the library's own BPMN semantics: it evaluates no conditions and does not use the engine. It
+ * runs on a copy of the diagram, because the library writes its colours into the model.
  */
 export class Simulation {
   constructor(host, t) {

@@ -5,10 +5,10 @@ const MENU = 'chancery-steps';
 const TIMER = 'bpmn:TimerEventDefinition';
 const CHANGE = 'commandStack.propertiesPanel.camunda.changeTemplate';
 
-/** The format of templates cannot bind a timer's date, so this one's is set here and chosen in the panel. */
+/** Element templates cannot bind a timer's date, so it is set here and chosen in the panel. */
 const WAIT = 'org.chancery.wait';
 
-/** The templates with their texts in the reader's language, and the choices that the draft offers. */
+/** Returns the templates in the user's language, with the draft's options filled in. */
 export function filled({ templates, offers, words }, t) {
   const choices = (offer) => Object.entries(offers[offer]).map(([value, name]) => ({ value, name }));
   return templates.map((template) => ({
@@ -33,7 +33,7 @@ const ICONS = {
   'bpmn:IntermediateCatchEvent': 'intermediate-event-catch-timer',
 };
 
-/** What a step has already stands in the template's fields, in place of their defaults. */
+/** A step's existing values replace the template's defaults. */
 function keeping(step, template) {
   const kept = ({ type, binding, value }) => (type !== 'Hidden' && binding.type === 'property' && step.get(binding.name)) || value;
   return { ...template, properties: template.properties.map((one) => ({ ...one, value: kept(one) })) };
@@ -50,7 +50,7 @@ class TemplateMenu {
     popupMenu.registerProvider('bpmn-replace', { getPopupMenuEntries: (element) => (others) => ({ ...this.toApply(element), ...others }) });
     eventBus.on('elementTemplates.select', ({ element }) => this.open(document.activeElement, this.toApply(element)));
     eventBus.on('commandStack.shape.create.postExecuted', ({ context: { shape } }) => {
-      // It has the type already; told one, the library would replace the shape that is about to be connected.
+      // The type is already set. Passing one would make the library replace the shape that is about to be connected.
       if (this.wanted.has(shape)) templates.applyTemplate(shape, { ...this.wanted.get(shape), elementType: undefined });
     });
     eventBus.on(`${CHANGE}.preExecute`, 2000, ({ context }) => void (context.had = properties(context.element.businessObject)));
@@ -103,7 +103,7 @@ class TemplateMenu {
     }
   }
 
-  /** The library takes away all properties that the template does not name, a step's target too. */
+  /** The library removes all properties that the template does not name, including a step's target. */
   applied({ element, had, oldTemplate, newTemplate }) {
     const owner = element.businessObject;
     for (const { name, value } of had) {

@@ -1,6 +1,6 @@
 import { make } from './page.js';
 
-/** The bar above the canvas. All of it is reached by keyboard, which the palette is not. */
+/** The toolbar above the canvas. Unlike the palette, it is fully keyboard accessible. */
 export class Tools {
   constructor(board) {
     this.board = board;

@@ -1,9 +1,9 @@
 import chinese from 'bpmn-js-i18n/translations/zn.js';
 
-/** The libraries ask by their English text, and not always in the same case. */
+/** The libraries look up messages by their English text, with inconsistent capitalisation. */
 const keyOf = (english) => english.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '');
 
-/** The function `translate` of bpmn-js. It takes the keys of our own texts too. */
+/** The `translate` function for bpmn-js. It also accepts our own message keys. */
 export function translator({ language, words }) {
   const known = new Map(language === 'en' ? [] : Object.entries(chinese).map(([english, text]) => [keyOf(english), text]));
   const ours = new Map(Object.entries(words));
@@ -15,9 +15,10 @@ export function translator({ language, words }) {
 }
 
 /**
- * For the texts that a library writes into the page without asking for a translation.
- * @param titled selects elements whose title is such a text, and `worded` those whose content is
- * @returns what is to be disconnected at the end
+ * Translates texts that a library renders without calling `translate`.
+ *
+ * @param titled selects elements whose title is translated; `worded` selects those whose content is
+ * @returns an observer that the caller must disconnect
  */
 export function translateWithin(container, t, titled, worded) {
   const done = new WeakSet();

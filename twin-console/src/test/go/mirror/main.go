@@ -1,10 +1,12 @@
-// A stranger's mirror of a running log, with nothing of ours in it: C2SP tlog-tiles over HTTP, checked with
-// golang.org/x/mod/sumdb/tlog and golang.org/x/mod/sumdb/note. This version of note does not know cosignatures (C2SP
-// tlog-cosignature): package cosigner, shared with the reader of a witness in ledger-raft, verifies them.
+// An independent mirror of a running log, without Chancery code. It reads C2SP tlog-tiles over HTTP and verifies them
+// with golang.org/x/mod/sumdb/tlog and golang.org/x/mod/sumdb/note. This version of note lacks cosignatures (C2SP
+// tlog-cosignature), so package cosigner, shared with the witness client in ledger-raft, verifies them.
 //
-// Arguments: address of the log, its verifier key, folder of the mirror, seed, leaves to prove, older sizes to compare,
-// verifier keys of the witnesses that all have to cosign. What the mirror has accepted once it keeps; a later run holds
-// the log to it. Any doubt ends it with status 1 and a line that says what was refused.
+// Arguments: log URL, its verifier key, mirror directory, seed, leaves to prove, older sizes to compare, and the
+// verifier keys of the witnesses, all of which must cosign.
+//
+// The mirror keeps what it has accepted, and later runs check the log against it. On any failure it prints the reason
+// and exits with status 1.
 package main
 
 import (
@@ -33,7 +35,7 @@ const (
 	patience = 60 * time.Second
 )
 
-// fetch gets a resource as any HTTP client does, compressed where the server likes to.
+// fetch downloads a resource like an ordinary HTTP client, accepting compression.
 func fetch(address, kind, caching string) []byte {
 	response, err := http.Get(address)
 	check(err, "fetch")
@@ -79,16 +81,16 @@ func (t tiles) ReadTiles(wanted []tlog.Tile) ([][]byte, error) {
 	return all, nil
 }
 
-// SaveTiles keeps nothing: ReadHashes of this version checks tiles against their parents only from the len(stx)-th on,
-// so where subtrees of the right edge share a tile it lets others pass unchecked. Proofs are checked up to the root all
-// the same, and copyAll compares every tile with the entries.
+// SaveTiles stores nothing. This version of ReadHashes checks tiles against their parents only from index len(stx) on,
+// so it skips some when subtrees of the right edge share a tile. Proofs are still verified up to the root, and copyAll
+// compares every tile with the entries.
 func (t tiles) SaveTiles([]tlog.Tile, [][]byte) {}
 
 func tilePath(tile tlog.Tile) string {
 	return "tile/" + strconv.Itoa(tile.L) + "/" + number(tile.N, tile.W)
 }
 
-// number writes an index as C2SP tlog-tiles does.
+// number formats an index as in C2SP tlog-tiles.
 func number(n int64, w int) string {
 	path := fmt.Sprintf("%03d", n%1000)
 	for n >= 1000 {
@@ -134,7 +136,7 @@ func open(text []byte, verifiers []note.Verifier) (checkpoint, int) {
 	return checkpoint{text, tlog.Tree{N: size, Hash: root}}, len(opened.Sigs)
 }
 
-// cosigned asks until the log shows a checkpoint of at least this many leaves that everybody signed.
+// cosigned polls until the log serves a fully cosigned checkpoint with at least this many leaves.
 func cosigned(log string, least int64, verifiers []note.Verifier) checkpoint {
 	for end := time.Now().Add(patience); ; time.Sleep(50 * time.Millisecond) {
 		shown, signatures := open(fetch(log+"/checkpoint", "text/plain", "no-cache"), verifiers)
@@ -157,8 +159,7 @@ func extends(newer checkpoint, reader tlog.HashReader, older tlog.Tree) {
 	check(tlog.CheckTree(proof, newer.tree.N, newer.tree.Hash, older.N, older.Hash), "consistency")
 }
 
-// copyAll copies all entries and all tiles: the entries have to lead to the signed root, and each tile has to be what
-// they make.
+// copyAll copies all entries and tiles. The entries must hash to the signed root and reproduce every tile.
 func copyAll(log tiles, tree tlog.Tree) {
 	var stored []tlog.Hash
 	own := tlog.HashReaderFunc(func(indexes []int64) ([]tlog.Hash, error) {
@@ -197,7 +198,7 @@ func copyAll(log tiles, tree tlog.Tree) {
 	}
 }
 
-// bundle is the one that begins with this leaf, as far as the tree goes.
+// bundle returns the entry bundle that starts at this leaf, up to the tree size.
 func bundle(log tiles, tree tlog.Tree, first int64) (string, []byte, [][]byte) {
 	w := width
 	if rest := tree.N - first; rest < width {
@@ -259,7 +260,7 @@ func main() {
 	}
 	log.keep("checkpoint", first.note)
 
-	// The log runs on: what it shows next has to go on from what was shown first.
+	// The log keeps growing, and its next checkpoint must be consistent with the first.
 	next := cosigned(log.log, first.tree.N+1, verifiers)
 	if bytes.Equal(next.note, first.note) {
 		refuse("the same checkpoint twice")

@@ -1,5 +1,5 @@
-// Package cosigner verifies timestamped Ed25519 signatures (C2SP tlog-cosignature, type 0x04), which
-// golang.org/x/mod/sumdb/note does not know, as a note.Verifier. It is written from the text of the specification.
+// Package cosigner implements note.Verifier for timestamped Ed25519 signatures (C2SP tlog-cosignature, type 0x04),
+// which golang.org/x/mod/sumdb/note does not support. It is written from the specification.
 package cosigner
 
 import (
@@ -34,7 +34,7 @@ func (c Cosigner) Verify(text, signature []byte) bool {
 	return ed25519.Verify(c.key, []byte(signed), signature[8:])
 }
 
-// New reads a verifier key and holds its hash against its bytes.
+// New parses a verifier key and checks its key hash.
 func New(vkey string) (Cosigner, error) {
 	parts := strings.SplitN(vkey, "+", 3)
 	if len(parts) != 3 {

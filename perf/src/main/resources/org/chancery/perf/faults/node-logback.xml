@@ -4,7 +4,7 @@
   </appender>
   <logger name="org.chancery" level="INFO"/>
   <logger name="org.apache.ratis" level="ERROR"/>
-  <!-- as in the console: it would write a stack trace for each act that is refused -->
+  <!-- As in the console: it would log a stack trace for every rejected command. -->
   <logger name="org.operaton.bpm.engine.context" level="OFF"/>
   <root level="WARN"><appender-ref ref="console"/></root>
 </configuration>
