@@ -1,6 +1,6 @@
 import { base64url, bytesOf, hashOf, Malformed, numberOf, textOf } from './bytes.js';
-import { objectIn, Written } from './json.js';
-import { isInstant, made, parseNote, renderNote } from './note.js';
+import { objectIn, JsonNumber } from './json.js';
+import { isInstant, namesKey, parseNote, renderNote } from './note.js';
 import { isSigned, sha256 } from './primitives.js';
 import { covers } from './siblings.js';
 
@@ -13,56 +13,56 @@ const FIRST_LINE = 'chancery case certificate v1';
 const BETWEEN = `\n\n${FIRST_LINE}\n`;
 const MAX_BYTES = 16 * 1024 * 1024;
 const VERDICTS = new Set(['FOLLOWED', 'RECORDED', 'DEVIATED', 'NOT_JUDGED']);
-const SEALS = new Set(['FOLLOWED', 'RECORDED']);
+const CERTIFYING_VERDICTS = new Set(['FOLLOWED', 'RECORDED']);
 const KINDS = ['deviations', 'recorded', 'notJudged'];
 
 /** Whether a file claims to hold certificates. */
 export const isCertificate = (file) => textOf(file.slice(0, FIRST_LINE.length + 1)) === `${FIRST_LINE}\n`;
 
 /** Rejects the certificate unless the condition holds, for example if a member has the wrong type. */
-function insist(held) {
+function requireValid(held) {
   if (!held) throw new Malformed(3, 'NOT_A_CERTIFICATE');
 }
 
 const text = (json, name) => {
   const value = json.get(name);
-  insist(typeof value === 'string');
+  requireValid(typeof value === 'string');
   return value;
 };
 const written = (json, name) => {
   const value = json.get(name);
-  return value instanceof Written ? value.text : '';
+  return value instanceof JsonNumber ? value.text : '';
 };
 const number = (json, name) => {
   const value = numberOf(written(json, name));
-  insist(value !== undefined);
+  requireValid(value !== undefined);
   return value;
 };
 
-function place(kind, told) {
-  insist(told instanceof Map);
-  const details = told.get('details');
+function parseFinding(kind, source) {
+  requireValid(source instanceof Map);
+  const details = source.get('details');
   return {
     kind,
-    leaf: number(told, 'leaf'),
-    step: written(told, 'step') === '-1' ? -1n : number(told, 'step'),
-    element: text(told, 'element'),
-    code: text(told, 'code'),
+    leaf: number(source, 'leaf'),
+    step: written(source, 'step') === '-1' ? -1n : number(source, 'step'),
+    element: text(source, 'element'),
+    code: text(source, 'code'),
     details: new Map(details instanceof Map ? [...details].filter(([, value]) => typeof value === 'string') : []),
-    reason: text(told, 'reason'),
+    reason: text(source, 'reason'),
   };
 }
 
-function stated(json) {
-  insist(json && json.get('type') === 'case-certificate' && written(json, 'v') === '1');
-  insist(hashOf(text(json, 'root')));
+function parseStatement(json) {
+  requireValid(json && json.get('type') === 'case-certificate' && written(json, 'v') === '1');
+  requireValid(hashOf(text(json, 'root')));
   const verdict = text(json, 'verdict').toUpperCase().replaceAll('-', '_');
-  insist(VERDICTS.has(verdict));
+  requireValid(VERDICTS.has(verdict));
   const named = json.has('process');
   const findings = KINDS.flatMap((kind) => {
     const all = json.has(kind) ? json.get(kind) : [];
-    insist(Array.isArray(all));
-    return all.map((one) => place(kind, one));
+    requireValid(Array.isArray(all));
+    return all.map((one) => parseFinding(kind, one));
   });
   const model = json.get('model');
   return {
@@ -86,7 +86,7 @@ function parseOne(written) {
   }
   const at = lines[1].slice(5);
   if (!isInstant(at)) throw new Malformed(2, 'BAD_TIME');
-  return { note, at, ...stated(objectIn(lines[2])) };
+  return { note, at, ...parseStatement(objectIn(lines[2])) };
 }
 
 /** Parses a file of certificates, which must be canonical. */
@@ -116,19 +116,19 @@ function parse(file) {
 /** Whether this witness is the certificate's only signer. */
 async function isSignedBy({ note }, { key }) {
   const [line] = note.signatures;
-  const named = note.signatures.length === 1 && made(key, line);
+  const named = note.signatures.length === 1 && namesKey(key, line);
   return named && (await isSigned(key.bytes, bytesOf(note.signed), line.bytes, key.algorithm));
 }
 
 /** Returns the policy's witness that signed the certificate, or undefined. */
 async function signerOf(certificate, { judges }) {
-  for (const judge of judges) if (await isSignedBy(certificate, judge)) return judge;
+  for (const witness of judges) if (await isSignedBy(certificate, witness)) return witness;
   return undefined;
 }
 
 /**
  * @param {Uint8Array} file bytes of a .certificate file
- * @param policy see sealpolicy.js
+ * @param policy see certification-policy.js
  * @returns {Promise<{verdict: 'sealed'|'open'|'altered'|'unknown'|'mixed'|'malformed'}>} the verdict and its details
  */
 export async function verifyCertificates(file, policy) {
@@ -148,7 +148,7 @@ export async function verifyCertificates(file, policy) {
     // a certificate for another log is genuine, but not valid for this one
     if (one.judge && one.origin !== origin) return { verdict: 'unknown', signer: line.name };
     if (!one.judge) {
-      const known = policy.judges.some(({ key }) => made(key, line));
+      const known = policy.judges.some(({ key }) => namesKey(key, line));
       return { verdict: known ? 'altered' : 'unknown', signer: line.name };
     }
     if (signers.has(one.judge) || one.caseName !== first.caseName) return { verdict: 'mixed' };
@@ -158,9 +158,9 @@ export async function verifyCertificates(file, policy) {
   const sameHistory = (one) => one.last === last && one.process === first.process && one.version === first.version;
   const covering = all.filter((one) => one.size > last);
   if (!covering.every(sameHistory)) return { verdict: 'mixed' };
-  const standing = [];
-  for (const one of covering) if (!(await contradictsItself(one))) standing.push(one);
-  return { ...sealing(standing, policy), certificates: all, last, policy };
+  const consistent = [];
+  for (const one of covering) if (!(await contradictsItself(one))) consistent.push(one);
+  return { ...certificationStatus(consistent, policy), certificates: all, last, policy };
 }
 
 /** Whether the verdict certifies the case although the certificate's own findings rule that out. */
@@ -183,8 +183,8 @@ const referenceOf = ({ element, details }) =>
 
 /** Computes a finding's mark as FindingFingerprint does. */
 async function markOf({ step, details }) {
-  const told = [...details].sort(([one], [other]) => (one < other ? -1 : 1));
-  const framed = [String(step), ...told.flat()].map((each) => `${bytesOf(each).length}:${each},`);
+  const source = [...details].sort(([one], [other]) => (one < other ? -1 : 1));
+  const framed = [String(step), ...source.flat()].map((each) => `${bytesOf(each).length}:${each},`);
   return base64url(await sha256(bytesOf(framed.join(''))));
 }
 
@@ -192,11 +192,11 @@ async function markOf({ step, details }) {
  * Combines the certificates that cover the case's last entry. A reported deviation cannot be outvoted. Keys with the
  * same name belong to one witness that has rotated its key; only its newest certificate counts.
  */
-function sealing(standing, { needed }) {
-  const byTime = [...standing].sort((one, other) => Date.parse(one.at) - Date.parse(other.at));
+function certificationStatus(consistent, { needed }) {
+  const byTime = [...consistent].sort((one, other) => Date.parse(one.at) - Date.parse(other.at));
   const newest = [...new Map(byTime.map((one) => [one.judge.key.name, one])).values()];
   const disputed = newest.some(({ verdict }) => verdict === 'DEVIATED');
-  const sealed = newest.filter(({ verdict }) => SEALS.has(verdict)).map(({ at }) => at);
+  const sealed = newest.filter(({ verdict }) => CERTIFYING_VERDICTS.has(verdict)).map(({ at }) => at);
   sealed.sort((one, other) => Date.parse(one) - Date.parse(other));
   const since = disputed ? undefined : sealed[needed - 1];
   return { verdict: since === undefined ? 'open' : 'sealed', since, count: sealed.length };

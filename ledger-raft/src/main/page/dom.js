@@ -1,22 +1,22 @@
 /* DOM helpers. Text is never inserted as HTML. */
 
 /* Invisible characters that can alter the display, as in TextSanitizer. Line breaks are kept. */
-const HIDES = /(?!\n)[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
+const INVISIBLE = /(?!\n)[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 
 /** Escapes invisible characters in untrusted text, such as bidirectional overrides. */
-export const harmless = (text) => text.replace(HIDES, (c) => `\\u${c.codePointAt(0).toString(16).padStart(4, '0')}`);
+export const sanitize = (text) => text.replace(INVISIBLE, (c) => `\\u${c.codePointAt(0).toString(16).padStart(4, '0')}`);
 
-const SAID = ['textContent', 'title'];
+const TEXT_PROPERTIES = ['textContent', 'title'];
 
 export function make(tag, properties = {}, children = []) {
   const element = Object.assign(document.createElement(tag), properties);
-  for (const name of SAID.filter((each) => typeof properties[each] === 'string')) element[name] = harmless(properties[name]);
-  element.append(...children.map((child) => (typeof child === 'string' ? harmless(child) : child)));
+  for (const name of TEXT_PROPERTIES.filter((each) => typeof properties[each] === 'string')) element[name] = sanitize(properties[name]);
+  element.append(...children.map((child) => (typeof child === 'string' ? sanitize(child) : child)));
   return element;
 }
 
 /** Returns a message formatter for one language. Arguments are inserted literally, in a single pass. */
-export const saying = (words) => (key, ...values) =>
+export const messageFormatter = (words) => (key, ...values) =>
   (words[key] ?? key).replace(/\{(\d)\}/g, (place, i) => values[i] ?? place);
 
 export function notice(kind, title, ...texts) {

@@ -1,18 +1,18 @@
 import { base64url, bytesOf, textOf } from './bytes.js';
-import { isPage, verifyPage } from './casepage.js';
-import { CaseReport } from './casereport.js';
+import { isPage, verifyPage } from './proof-page.js';
+import { CaseReport } from './case-report.js';
 import { isCertificate, verifyCertificates } from './certificate.js';
-import { CertificateReport } from './certificatereport.js';
-import { knownZone, make, notice, saying } from './dom.js';
-import { isOfficers } from './keyorder.js';
-import { isHistory, trusting } from './keys.js';
+import { CertificateReport } from './certificate-report.js';
+import { knownZone, make, notice, messageFormatter } from './dom.js';
+import { isOfficers } from './key-authorization.js';
+import { isHistory, buildTrust } from './key-history.js';
 import { sha256 } from './primitives.js';
-import { answers, casesStated, inTheLightOf, verify } from './receipt.js';
+import { answers, casesStated, applyLaterStatuses, verify } from './receipt.js';
 import { Report } from './report.js';
-import { SealBox } from './sealbox.js';
-import { isSealPolicy } from './sealpolicy.js';
+import { CertificationPolicyField } from './certification-policy-field.js';
+import { isCertificationPolicy } from './certification-policy.js';
 import { Titles } from './titles.js';
-import { WORDS } from './words.js';
+import { MESSAGES } from './messages.js';
 
 const MAX_BYTES = 16 * 1024 * 1024;
 
@@ -21,11 +21,11 @@ export class ChanceryVerify extends HTMLElement {
   connectedCallback() {
     if (this.say) return;
     this.language = this.getAttribute('language') === 'en' ? 'en' : 'zh-CN';
-    this.say = saying(WORDS[this.language]);
+    this.say = messageFormatter(MESSAGES[this.language]);
     // dates as on every other screen
     const zone = this.hasAttribute('zone') ? knownZone(this.getAttribute('zone')) : undefined;
     this.report = new Report(this.say, this.language === 'en' ? 'en-GB' : 'zh-CN', zone);
-    this.seal = new SealBox(this.say, () => this.check());
+    this.seal = new CertificationPolicyField(this.say, () => this.check());
     // screen readers announce only the verdict, not the keys and proofs
     this.verdict = make('div', { className: 'verdict', ariaLive: 'polite' });
     this.details = make('div', {});
@@ -104,7 +104,7 @@ export class ChanceryVerify extends HTMLElement {
   isTrust({ name, bytes }) {
     const text = textOf(bytes);
     if (isHistory(bytes)) this.ownHistory = text;
-    else if (isSealPolicy(text)) this.seal.choose(text);
+    else if (isCertificationPolicy(text)) this.seal.choose(text);
     else if (isOfficers(text)) this.ownOfficers = text;
     else return false;
     this.trustFiles = [...new Set([...(this.trustFiles ?? []), name])];
@@ -118,7 +118,7 @@ export class ChanceryVerify extends HTMLElement {
   async trusted() {
     const history = this.ownHistory ?? this.history;
     const officers = this.ownOfficers ?? this.officers;
-    return history === undefined || officers === undefined ? undefined : trusting(this.key.value, history, officers);
+    return history === undefined || officers === undefined ? undefined : buildTrust(this.key.value, history, officers);
   }
 
   async check() {
@@ -140,7 +140,7 @@ export class ChanceryVerify extends HTMLElement {
     for (const { bytes } of files) {
       alone.push(isPage(bytes) ? await verifyPage(bytes, trust, this.shells) : await verify(bytes, trust));
     }
-    const answers = alone.map((each) => this.later(inTheLightOf(each, alone), trust));
+    const answers = alone.map((each) => this.later(applyLaterStatuses(each, alone), trust));
     const held = (await Promise.all(answers)).map((answer, i) => ({ ...answer, name: files[i].name }));
     this.tell(run, worst(held), trust);
   }
@@ -168,10 +168,10 @@ export class ChanceryVerify extends HTMLElement {
     words.append(...conditions.map((textContent) => make('p', { textContent })));
     const file = [...this.about(name), ...(hint ? [make('p', { className: 'hint later', textContent: hint })] : [])];
     if (found.steps) {
-      const told = new CaseReport(found, report, this.language);
+      const caseReport = new CaseReport(found, report, this.language);
       const leads = this.hint('page.address', found.data.address);
       const acts = report.keyActs(found.acts);
-      this.show(run, words, ...file, leads, ...told.body(), ...acts, told.entries());
+      this.show(run, words, ...file, leads, ...caseReport.body(), ...acts, caseReport.entries());
       return;
     }
     const details = found.receipt ? report.details(found) : [];
@@ -227,10 +227,10 @@ export class ChanceryVerify extends HTMLElement {
     const { receipt } = found.steps?.[0] ?? found;
     const text = await fetched(`api/receipts/${receipt.index}/later${ofShard(found.key.shard)}`);
     const later = text ? await verify(bytesOf(text), trust) : {};
-    const told = later.verdict === 'valid' && answers(later, found);
-    const now = inTheLightOf(found, [later]);
+    const answered = later.verdict === 'valid' && answers(later, found);
+    const now = applyLaterStatuses(found, [later]);
     if (now.verdict !== 'valid') return { found: now };
-    return { found, hint: told ? say('later.same', this.report.at(later.receipt.checkpoint.time)) : say('later.unknown') };
+    return { found, hint: answered ? say('later.same', this.report.at(later.receipt.checkpoint.time)) : say('later.unknown') };
   }
 
   /** Handles a printed QR code, which has the record's index and hash: verify#4711.hash, plus .name for a shard. */

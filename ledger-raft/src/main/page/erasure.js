@@ -25,20 +25,20 @@ export function erasures(receipt, report) {
   const transitions = Array.isArray(record.transitions) ? record.transitions : [];
   return transitions
     .filter((each) => each?.type === 'erased' || each?.type === OF_HOUSEHOLD)
-    .flatMap((told) => {
-      const subject = isText(told.case) ? told.case : String(record.case ?? '');
-      const at = isText(told.at) ? told.at : String(record.time ?? '');
+    .flatMap((erased) => {
+      const subject = isText(erased.case) ? erased.case : String(record.case ?? '');
+      const at = isText(erased.at) ? erased.at : String(record.time ?? '');
       const shown = Number.isNaN(Date.parse(at)) ? at : report.at(at);
-      const ground = say(`ground.${told.ground}`);
-      const pending = list(told.pending);
-      const household = told.type === OF_HOUSEHOLD;
+      const ground = say(`ground.${erased.ground}`);
+      const pending = list(erased.pending);
+      const household = erased.type === OF_HOUSEHOLD;
       const by = household ? 'erased.household.by' : 'erased.by';
       const lines = [
-        household ? ofHousehold(receipt, transitions.indexOf(told), shown, say) : say('erased', subject, shown),
-        say('erased.keys', list(told.keys) ?? '–'),
-        say('erased.ground', ground.startsWith('ground.') ? String(told.ground ?? '–') : ground),
-        say(by, String(told.requestedBy ?? '–'), String(told.confirmedBy ?? '–')),
-        say('erased.purged', list(told.purged) ?? '–'),
+        household ? ofHousehold(receipt, transitions.indexOf(erased), shown, say) : say('erased', subject, shown),
+        say('erased.keys', list(erased.keys) ?? '–'),
+        say('erased.ground', ground.startsWith('ground.') ? String(erased.ground ?? '–') : ground),
+        say(by, String(erased.requestedBy ?? '–'), String(erased.confirmedBy ?? '–')),
+        say('erased.purged', list(erased.purged) ?? '–'),
         ...(pending === undefined ? [] : [say('erased.pending', pending)]),
       ];
       return [

@@ -9,14 +9,14 @@ const MAX_DEPTH = 32;
 
 const SPACE = ' \t\r\n';
 
-const WORDS = new Map([
+const LITERALS = new Map([
   ['true', true],
   ['false', false],
   ['null', null],
 ]);
 
 /** A number's source text. */
-export class Written {
+export class JsonNumber {
   constructor(text) {
     this.text = text;
   }
@@ -26,7 +26,7 @@ export class Written {
   }
 }
 
-/** @returns undefined unless the text is one JSON value; objects become Map and numbers Written */
+/** @returns undefined unless the text is one JSON value; objects become Map and numbers JsonNumber */
 export function valueIn(text) {
   try {
     JSON.parse(text); // validates the syntax, so the code below need not
@@ -48,7 +48,7 @@ export function objectIn(text) {
   }
 }
 
-/** Returns a plain object instead. A number that would be rounded or reformatted remains a Written. */
+/** Returns a plain object instead. A number that would be rounded or reformatted remains a JsonNumber. */
 export function parseObject(text) {
   const object = objectIn(text);
   return object && plain(object);
@@ -57,13 +57,13 @@ export function parseObject(text) {
 function plain(value) {
   if (value instanceof Map) return Object.fromEntries([...value].map(([name, each]) => [name, plain(each)]));
   if (Array.isArray(value)) return value.map(plain);
-  if (!(value instanceof Written)) return value;
+  if (!(value instanceof JsonNumber)) return value;
   const number = Number(value.text);
   return String(number) === value.text ? number : value;
 }
 
 /** Pretty-prints JSON, changing only the whitespace between tokens. */
-export function laidOut(json) {
+export function prettyPrint(json) {
   const out = [];
   let depth = 0;
   let before = '';
@@ -107,7 +107,7 @@ class Reader {
     const from = this.at;
     while (!' \t\r\n,]}'.includes(this.text[this.at] ?? ',')) this.at++;
     const word = this.text.slice(from, this.at);
-    return WORDS.has(word) ? WORDS.get(word) : new Written(word);
+    return LITERALS.has(word) ? LITERALS.get(word) : new JsonNumber(word);
   }
 
   members(depth) {

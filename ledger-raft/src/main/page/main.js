@@ -1,23 +1,23 @@
 import { verifyCertificates } from './certificate.js';
-import { verifyCase, verifyPage } from './casepage.js';
+import { verifyCase, verifyPage } from './proof-page.js';
 import { ChanceryVerify } from './element.js';
 import { objectIn } from './json.js';
-import { trusting, withHistory } from './keys.js';
+import { buildTrust, withHistory } from './key-history.js';
 import { CasePage } from './page.js';
 import { parseTrust } from './policy.js';
 import { computedBy, isSigned } from './primitives.js';
-import { inTheLightOf, verify } from './receipt.js';
-import { parseSealPolicy } from './sealpolicy.js';
+import { applyLaterStatuses, verify } from './receipt.js';
+import { parseCertificationPolicy } from './certification-policy.js';
 
 /* The entry point for the console's /verify, for proof pages, and for manual verification. */
 globalThis.chancery = Object.freeze({
   computedBy,
-  inTheLightOf,
+  inTheLightOf: applyLaterStatuses,
   isSigned,
   objectIn,
-  parseSealPolicy,
+  parseSealPolicy: parseCertificationPolicy,
   parseTrust,
-  trusting,
+  trusting: buildTrust,
   verify,
   verifyCase,
   verifyCertificates,

@@ -16,8 +16,8 @@ export function properties(text) {
   return texts;
 }
 
-const WORK = new Set(['serviceTask', 'sendTask', 'scriptTask', 'receiveTask', 'userTask', 'businessRuleTask']);
-const HAPPENS = new Set(['startEvent', 'endEvent', 'boundaryEvent', 'intermediateCatchEvent']);
+const TASK_KINDS = new Set(['serviceTask', 'sendTask', 'scriptTask', 'receiveTask', 'userTask', 'businessRuleTask']);
+const EVENT_KINDS = new Set(['startEvent', 'endEvent', 'boundaryEvent', 'intermediateCatchEvent']);
 
 /** Maps the element ids of all BPMN files to their kind and name. */
 export function elementsIn(files) {
@@ -35,13 +35,13 @@ export function elementsIn(files) {
 }
 
 /** Hidden transition types. Unknown types are shown, because they may be manual interventions. */
-const MACHINERY = new Set(['taken', 'moved', 'variable', 'entered', 'decision', 'job-failed']);
+const INTERNAL_TYPES = new Set(['taken', 'moved', 'variable', 'entered', 'decision', 'job-failed']);
 
 /** Whether a transition is a business step rather than an engine detail. */
-export function isPlain({ type, element }, elements) {
+export function isBusinessStep({ type, element }, elements) {
   const kind = elements.get(element)?.kind ?? '';
   if (type === 'started') return kind === 'userTask';
-  if (type === 'completed' || type === 'passed') return WORK.has(kind) || HAPPENS.has(kind);
-  if (type === 'cancelled') return WORK.has(kind);
-  return !MACHINERY.has(type);
+  if (type === 'completed' || type === 'passed') return TASK_KINDS.has(kind) || EVENT_KINDS.has(kind);
+  if (type === 'cancelled') return TASK_KINDS.has(kind);
+  return !INTERNAL_TYPES.has(type);
 }

@@ -105,7 +105,7 @@ export function renderNote({ signed, signatures }) {
 }
 
 /** Whether a signature line names this key. */
-export const made = (key, line) => key.name === line.name && same(key.id, line.id);
+export const namesKey = (key, line) => key.name === line.name && same(key.id, line.id);
 
 /**
  * Returns the trusted log keys that signed a checkpoint, primary key first, or a failure verdict. Other algorithms
@@ -114,7 +114,7 @@ export const made = (key, line) => key.name === line.name && same(key.id, line.i
  * @param {Map<object, object>} ended the keys that are invalid for this checkpoint, with the reason
  */
 export async function signedByLog(checkpoint, logs, ended) {
-  const named = logs.filter((known) => checkpoint.signatures.some((line) => made(known, line)));
+  const named = logs.filter((known) => checkpoint.signatures.some((line) => namesKey(known, line)));
   // an invalid signature by any known key invalidates the note, regardless of its position
   const spoilt = (await Promise.all(named.map((known) => forgedLine(checkpoint, known)))).includes(true);
   const signed = named.filter((key) => key.name === checkpoint.origin);
@@ -134,7 +134,7 @@ export async function signedByLog(checkpoint, logs, ended) {
 
 /** Whether a signature line names this key but does not verify. */
 async function forgedLine(checkpoint, key) {
-  for (const line of checkpoint.signatures.filter((each) => made(key, each))) {
+  for (const line of checkpoint.signatures.filter((each) => namesKey(key, each))) {
     if (!(await isSigned(key.bytes, bytesOf(checkpoint.signed), line.bytes, key.algorithm))) return true;
   }
   return false;
@@ -142,7 +142,7 @@ async function forgedLine(checkpoint, key) {
 
 /** Returns the witness's cosignature time in epoch seconds; undefined if it is absent, 'forged' if it is invalid. */
 export async function cosigned(checkpoint, key) {
-  const line = checkpoint.signatures.find((each) => made(key, each));
+  const line = checkpoint.signatures.find((each) => namesKey(key, each));
   if (!line) return undefined;
   if (line.bytes.length !== 72) return 'forged';
   const seconds = new DataView(line.bytes.buffer, line.bytes.byteOffset).getBigInt64(0);

@@ -1,14 +1,14 @@
 import encodeQR from 'qr';
 import { base64url, bytesOf, textOf } from './bytes.js';
-import { verifyCase } from './casepage.js';
-import { CaseReport } from './casereport.js';
-import { knownZone, make, notice, saying } from './dom.js';
-import { isOfficers } from './keyorder.js';
-import { isHistory, trusting } from './keys.js';
+import { verifyCase } from './proof-page.js';
+import { CaseReport } from './case-report.js';
+import { knownZone, make, notice, messageFormatter } from './dom.js';
+import { isOfficers } from './key-authorization.js';
+import { isHistory, buildTrust } from './key-history.js';
 import { lastStated } from './receipt.js';
 import { Report } from './report.js';
-import { parseCase } from './casepage.js';
-import { WORDS } from './words.js';
+import { parseCase } from './proof-page.js';
+import { MESSAGES } from './messages.js';
 
 const SVG = 'http://www.w3.org/2000/svg';
 
@@ -25,18 +25,18 @@ export class CasePage {
   async show() {
     const { language, block } = this;
     document.documentElement.lang = language;
-    const say = saying(WORDS[language]);
+    const say = messageFormatter(MESSAGES[language]);
     document.title = say('page.title');
     const report = new Report(say, language === 'en' ? 'en-GB' : 'zh-CN', this.zone);
-    const trust = await trusting(this.trusted, this.history, this.officers);
+    const trust = await buildTrust(this.trusted, this.history, this.officers);
     const found = trust ? await verifyCase(block, trust) : undefined;
     const words = found ? report.words(found) : notice('problem', say('nokey'), say('nokey.page'));
     const head = make('header', {}, [make('h1', { textContent: say('page.title') }), this.switches(say)]);
     const nodes = [head, words, ...(found ? report.whichRecord(found) : [])];
     if (found?.verdict === 'valid') {
       if (this.trusted === found.data.key) words.append(make('p', { textContent: say('valid.condition') }));
-      const told = new CaseReport(found, report, language);
-      nodes.push(...told.body(), this.address(say, found), told.entries());
+      const caseReport = new CaseReport(found, report, language);
+      nodes.push(...caseReport.body(), this.address(say, found), caseReport.entries());
     }
     nodes.push(...report.keyActs(found?.acts ?? trust?.acts ?? []));
     nodes.push(this.keyBox(say), make('p', { className: 'hint', textContent: say('shell') }));

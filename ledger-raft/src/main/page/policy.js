@@ -1,5 +1,5 @@
 import { linesOf, same } from './bytes.js';
-import { cosigned, made, nanosOf, parseLogKey, parseWitnessKey } from './note.js';
+import { cosigned, namesKey, nanosOf, parseLogKey, parseWitnessKey } from './note.js';
 
 /* Trust settings: one or more log keys, or a C2SP tlog-policy file with logs, witnesses and a quorum. */
 
@@ -11,7 +11,7 @@ const HOST = `(?:(?:${LABEL}\\.)*${TOP}\\.?|${OCTET}(?:\\.${OCTET}){3}|\\[[0-9A-
 const MAX_ADDRESS = 200;
 
 /** Grace period in nanoseconds. Shards use the old key until every node has seen its retirement, and clocks drift. */
-const SPREADING = 300n * 1000000000n;
+const RETIREMENT_GRACE_NANOS = 300n * 1000000000n;
 
 /** C2SP tlog-witness needs an HTTP base URL. */
 const ADDRESS = new RegExp(`^https?://${HOST}(?::\\d{1,5})?(?:/(?:[A-Za-z0-9._~!$&'()*+,;=:@/-]|%[0-9A-Fa-f]{2})*)?$`, 'i');
@@ -42,7 +42,7 @@ export async function parseTrust(text) {
     } else if (kind === 'witness' && (words.length === 2 || words.length === 3) && !named.has(words[0])) {
       const key = await parseWitnessKey(words[1]);
       if (!key || trust.witnesses.some((other) => other.key.bytes.join() === key.bytes.join())) return undefined;
-      if (words.length === 3 && !canBeAsked(words[2])) return undefined;
+      if (words.length === 3 && !isWitnessUrl(words[2])) return undefined;
       const witness = { label: words[0], key };
       trust.witnesses.push(witness);
       named.set(words[0], { witness });
@@ -63,7 +63,7 @@ export async function parseTrust(text) {
 }
 
 /** Whether this is a valid witness URL, by the rule of WitnessPolicyParser. */
-function canBeAsked(address) {
+function isWitnessUrl(address) {
   try {
     return address.length <= MAX_ADDRESS && ADDRESS.test(address) && new URL(address).host !== '';
   } catch {
@@ -94,7 +94,7 @@ export async function witnessed(checkpoint, trust, logKeys) {
     else if (at !== undefined) signed[label] = at;
   }
   const unchecked = checkpoint.signatures
-    .filter((line) => !logKeys.some((key) => made(key, line)) && !trust.witnesses.some(({ key }) => made(key, line)))
+    .filter((line) => !logKeys.some((key) => namesKey(key, line)) && !trust.witnesses.some(({ key }) => namesKey(key, line)))
     .map((line) => line.name);
   const missing = labels(trust.quorum).filter((label) => !(label in signed));
   return { met: forged.length === 0 && met(trust.quorum, signed), signed, missing, forged, unchecked };
@@ -105,7 +105,7 @@ export async function witnessed(checkpoint, trust, logKeys) {
  * or compromised. A compromised key still counts if a witness quorum, and at least one witness, cosigned before the
  * compromise. Each key comes with the compromise time or the unauthorised change, if any.
  */
-export async function endedFor(checkpoint, trust, keys) {
+export async function invalidKeysFor(checkpoint, trust, keys) {
   const ended = new Map();
   for (const signer of keys) {
     for (const key of signer.sources) {
@@ -128,14 +128,14 @@ async function endOf(key, checkpoint, trust) {
 async function wasRetired(key, checkpoint, trust) {
   if (key.name === checkpoint.origin) return checkpoint.size > trust.limits.retired.get(key.text);
   if (!trust.limits.retiredAt.has(key.text)) return false;
-  const end = trust.limits.retiredAt.get(key.text) + SPREADING;
+  const end = trust.limits.retiredAt.get(key.text) + RETIREMENT_GRACE_NANOS;
   if (nanosOf(checkpoint.time) >= end) return true;
   return (await seenBefore(checkpoint, trust, Infinity)) && !(await seenBefore(checkpoint, trust, end));
 }
 
 /** For a checkpoint without a trusted signer, returns a verdict if an unauthorised change names one of its keys. */
 export function unordered(checkpoint, trust) {
-  const doubt = trust.doubts?.find(({ event }) => checkpoint.signatures.some((line) => made(event.key, line)));
+  const doubt = trust.doubts?.find(({ event }) => checkpoint.signatures.some((line) => namesKey(event.key, line)));
   return doubt && { verdict: 'unordered', key: doubt.event.key, doubt };
 }
 

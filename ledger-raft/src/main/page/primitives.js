@@ -26,8 +26,8 @@ export async function hmac(key, bytes) {
 }
 
 /** Caches recent results, because all receipts of a case share a few signatures. */
-const lately = new Map();
-const MOST = 64;
+const resultCache = new Map();
+const MAX_CACHED = 64;
 
 const HOW = { ed25519, 'p-256': p256, sm2: verifiesSm2 };
 
@@ -38,11 +38,11 @@ const HOW = { ed25519, 'p-256': p256, sm2: verifiesSm2 };
  */
 export async function isSigned(publicKey, message, signature, algorithm = 'ed25519') {
   const asked = [algorithm, ...[publicKey, signature, message].map(base64)].join();
-  if (!lately.has(asked)) {
-    if (lately.size >= MOST) lately.clear();
-    lately.set(asked, await HOW[algorithm](publicKey, message, signature));
+  if (!resultCache.has(asked)) {
+    if (resultCache.size >= MAX_CACHED) resultCache.clear();
+    resultCache.set(asked, await HOW[algorithm](publicKey, message, signature));
   }
-  return lately.get(asked);
+  return resultCache.get(asked);
 }
 
 /** FIPS 186-5 with SHA-256. */

@@ -2,11 +2,11 @@ import { base64, bytesOf, hashOf, Malformed, numberOf, same, textOf } from './by
 import { parseObject } from './json.js';
 import { includes, leafHash } from './merkle.js';
 import { isInstant, parseCheckpoint, renderNote, signedByLog } from './note.js';
-import { isForged, nodeKey } from './nodesignature.js';
-import { endedFor, unordered, witnessed } from './policy.js';
-import { isOfReading, verifyReading } from './reading.js';
+import { isForged, nodeKey } from './node-signature.js';
+import { invalidKeysFor, unordered, witnessed } from './policy.js';
+import { isOfReading, verifyReading } from './reading-receipt.js';
 import { keysFor } from './siblings.js';
-import { isOfSide, verifySide } from './side.js';
+import { isOfSide, verifySide } from './side-receipt.js';
 import { parseValue, problemWith, renderValue } from './values.js';
 
 /*
@@ -89,7 +89,7 @@ export function readable(file) {
  */
 export async function verify(file, trust) {
   try {
-    const ofMain = async (receipt) => judge(read(receipt), trust);
+    const ofMain = async (receipt) => verifyParsed(read(receipt), trust);
     const ofSide = (receipt) => verifySide(receipt, ofMain);
     if (isOfReading(file)) return await verifyReading(file, ofSide);
     return await (isOfSide(file) ? ofSide(file) : ofMain(file));
@@ -99,10 +99,10 @@ export async function verify(file, trust) {
   }
 }
 
-async function judge(receipt, trust) {
+async function verifyParsed(receipt, trust) {
   const { checkpoint } = receipt;
   const keys = await keysFor(trust.logs, checkpoint.origin);
-  const log = await signedByLog(checkpoint, keys, await endedFor(checkpoint, trust, keys));
+  const log = await signedByLog(checkpoint, keys, await invalidKeysFor(checkpoint, trust, keys));
   if (log.verdict) return (log.verdict === 'unknown' && unordered(checkpoint, trust)) || log;
   const witnesses = await witnessed(checkpoint, trust, log.keys);
   if (witnesses.forged.length > 0) {
@@ -164,7 +164,7 @@ export function answers(valid, other) {
  * Re-evaluates a valid verdict against others: a later status of the same case revokes the receipt's status, or a proof
  * page's final status. All records of the other pages count, including their statuses of other cases.
  */
-export function inTheLightOf(valid, others) {
+export function applyLaterStatuses(valid, others) {
   if (valid.verdict !== 'valid') return valid;
   const records = others.flatMap((other) => other.steps ?? [other]);
   const known = records.filter((other) => other.verdict === 'valid' && ofOneLog(other, valid)).flatMap(stated);

@@ -1,14 +1,14 @@
 import { base64 } from './bytes.js';
-import { clearFacts } from './clearfacts.js';
+import { publicFacts } from './public-facts.js';
 import { code, facts, make, moment, notice } from './dom.js';
 import { erasures } from './erasure.js';
-import { laidOut, objectIn } from './json.js';
+import { prettyPrint, objectIn } from './json.js';
 import { isInstant } from './note.js';
 import { computedBy } from './primitives.js';
 import { membersOf } from './receipt.js';
 import { Titles } from './titles.js';
 import { commitments, renderValue } from './values.js';
-import { ValueWords } from './valuewords.js';
+import { ValueFormatter } from './value-formatter.js';
 
 const UNTITLED = new Titles({});
 
@@ -87,12 +87,12 @@ export class Report {
   keyActs(acts) {
     const { say } = this;
     if (acts.length === 0) return [];
-    const told = acts.map(({ event: { type, key, after, since }, index, authority }) => {
+    const items = acts.map(({ event: { type, key, after, since }, index, authority }) => {
       const what = say(`keys.${type}`, String(index), key.text, after?.text ?? '', since ? this.at(since) : '');
       const by = make('span', { className: 'hint', textContent: this.orderers(authority) });
       return make('li', {}, [make('span', { textContent: what }), by]);
     });
-    return [make('h2', { textContent: say('keys') }), make('ol', { className: 'steps key-acts' }, told)];
+    return [make('h2', { textContent: say('keys') }), make('ol', { className: 'steps key-acts' }, items)];
   }
 
   /** Names the page's record that failed verification; empty if the failure concerns the whole page. */
@@ -114,7 +114,7 @@ export class Report {
       ...this.values(found.receipt, titles),
       make('h2', { textContent: say('record') }),
       make('p', { className: 'hint', textContent: say('record.hint') }),
-      make('pre', { className: 'note', textContent: objectIn(record) ? laidOut(record) : record, tabIndex: 0 }),
+      make('pre', { className: 'note', textContent: objectIn(record) ? prettyPrint(record) : record, tabIndex: 0 }),
       make('h2', { textContent: say('proof') }),
       this.proof(found),
     ];
@@ -150,7 +150,7 @@ export class Report {
   /** Renders a side ledger's record, which is anchored by the main ledger entry shown below it. */
   ofSide(side) {
     if (!side) return [];
-    const textContent = objectIn(side.record) ? laidOut(side.record) : side.record;
+    const textContent = objectIn(side.record) ? prettyPrint(side.record) : side.record;
     return [
       make('h2', { textContent: this.say('side') }),
       make('pre', { className: 'note', textContent, tabIndex: 0 }),
@@ -162,14 +162,14 @@ export class Report {
   stated(receipt, titles) {
     const { say } = this;
     const { actor, case: subject, process, time, version } = membersOf(receipt);
-    const words = new ValueWords(this, titles);
+    const words = new ValueFormatter(this, titles);
     const entries = [];
     const add = (key, value, shown) => value !== undefined && entries.push([say(key), shown ?? code(value)]);
     add('stated.time', time, words.stated('time', time));
     add('page.process', process, this.service(process, version, titles));
     add('stated.org', actor?.org, this.organisation(actor?.org));
     add('page.case', subject);
-    for (const { kind, name, value } of clearFacts(receipt)) {
+    for (const { kind, name, value } of publicFacts(receipt)) {
       entries.push([this.name(kind, name, titles), this.fact(kind, name, value, words)]);
     }
     if (entries.length === 0) return [];
@@ -207,7 +207,7 @@ export class Report {
     if (count === 0) return [];
     const title = make('h2', { textContent: say('values') });
     if (values.length === 0) return [title, make('p', { textContent: say('values.none', String(count)) })];
-    const words = new ValueWords(this, titles);
+    const words = new ValueFormatter(this, titles);
     const { transitions } = membersOf(receipt);
     const shown = values.map((each) => [
       this.committedName(each, transitions, titles),

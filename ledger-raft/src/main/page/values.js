@@ -60,8 +60,8 @@ export async function problemWith(record, values) {
 
 async function fits({ name, personal, salt, value }, hash) {
   if (salt === undefined) return true;
-  const made = await sha256(joined(saltOf(salt), bytesOf(`${name}\0${value}`)));
-  if (base64url(made) !== hash) return false;
+  const namesKey = await sha256(joined(saltOf(salt), bytesOf(`${name}\0${value}`)));
+  if (base64url(namesKey) !== hash) return false;
   if (personal === undefined) return true;
   const text = bytesOf(`${personal.case}\0${name}\0${personal.text}`);
   return base64url(await hmac(saltOf(personal.salt), text)) === value;

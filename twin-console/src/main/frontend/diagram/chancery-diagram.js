@@ -10,7 +10,7 @@ document.head.append(style);
 const TALLEST = 560;
 const LOWEST = 220;
 /** Task names are unreadable below this zoom, so the diagram opens at the active elements instead. */
-const READABLE = 0.6;
+const MIN_READABLE_ZOOM = 0.6;
 const AROUND = 50;
 
 /**
@@ -59,7 +59,7 @@ class ChanceryDiagram extends HTMLElement {
     });
     // overlays keep their size, so fewer fit at a lower zoom (figures.css)
     this.viewer.on('canvas.viewbox.changed', ({ viewbox: { scale } }) => {
-      this.dataset.zoom = scale < 0.25 ? 'far' : scale < READABLE ? 'middle' : 'near';
+      this.dataset.zoom = scale < 0.25 ? 'far' : scale < MIN_READABLE_ZOOM ? 'middle' : 'near';
     });
     await this.viewer.importXML(given.xml);
     this.resizes?.disconnect();
@@ -144,7 +144,7 @@ class ChanceryDiagram extends HTMLElement {
   /** Sets the initial viewport: the whole diagram if it is readable, otherwise the active elements. */
   fit() {
     if (!this.viewer || this.offsetWidth === 0 || this.zoomed) return;
-    if (this.stands?.length && this.wholeScale() < READABLE) this.showStands();
+    if (this.stands?.length && this.wholeScale() < MIN_READABLE_ZOOM) this.showStands();
     else this.showWhole();
   }
 
@@ -171,7 +171,7 @@ class ChanceryDiagram extends HTMLElement {
     const right = Math.max(...boxes.map(({ x, width }) => x + width)) + AROUND;
     const bottom = Math.max(...boxes.map(({ y, height }) => y + height)) + AROUND;
     const width = this.offsetWidth;
-    const scale = Math.min(1, Math.max(READABLE, Math.min(width / (right - left), TALLEST / (bottom - top))));
+    const scale = Math.min(1, Math.max(MIN_READABLE_ZOOM, Math.min(width / (right - left), TALLEST / (bottom - top))));
     const height = this.tall(Math.max((bottom - top) * scale, 0.5 * width));
     canvas.viewbox({
       x: (left + right) / 2 - width / scale / 2,

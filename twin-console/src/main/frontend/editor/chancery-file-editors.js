@@ -2,7 +2,7 @@ import { fileElement } from './file-element.js';
 
 customElements.define(
   'chancery-process-editor',
-  class extends fileElement(async () => (await import('../process/board.js')).Board) {
+  class extends fileElement(async () => (await import('../process/process-editor.js')).ProcessFileEditor) {
     /** The bpmn-js instance. */
     get modeler() {
       return this.board?.modeler;
@@ -11,13 +11,13 @@ customElements.define(
 );
 customElements.define(
   'chancery-decision-editor',
-  fileElement(async () => (await import('./decision-board.js')).DecisionBoard),
+  fileElement(async () => (await import('./decision-editor.js')).DecisionFileEditor),
 );
 customElements.define(
   'chancery-form-editor',
-  fileElement(async () => (await import('./form-board.js')).FormBoard),
+  fileElement(async () => (await import('./form-editor.js')).FormFileEditor),
 );
 customElements.define(
   'chancery-texts-editor',
-  fileElement(async () => (await import('./texts-board.js')).TextsBoard),
+  fileElement(async () => (await import('./texts-editor.js')).TextsFileEditor),
 );

@@ -1,5 +1,5 @@
 /** Debounce delay. Must exceed the input debounce of the modeler's properties panel. */
-const QUIET_MILLIS = 1200;
+const DEBOUNCE_MILLIS = 1200;
 
 /**
  * The client side of `DraftFileEditor`. Libraries load when the first file is shown, so other editors do not wait for
@@ -29,8 +29,8 @@ export const fileElement = (load) =>
         this.#close();
         this.#given = given;
         try {
-          const Board = await load();
-          this.board = new Board(this, given, {
+          const ProcessFileEditor = await load();
+          this.board = new ProcessFileEditor(this, given, {
             changed: () => this.#changed(),
             selected: (id) => this.$server.selected(id),
           });
@@ -70,7 +70,7 @@ export const fileElement = (load) =>
       this.#changes++;
       this.toggleAttribute('data-unsent', true);
       clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.#next(() => this.#send()), QUIET_MILLIS);
+      this.#timer = setTimeout(() => this.#next(() => this.#send()), DEBOUNCE_MILLIS);
     }
 
     async #send() {

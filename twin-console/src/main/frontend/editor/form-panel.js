@@ -1,6 +1,6 @@
-import { make } from '../process/page.js';
-import { labelOf, LANGUAGES } from './form-words.js';
-import { button } from './parts.js';
+import { make } from '../process/dom.js';
+import { labelOf, LANGUAGES } from './form-texts.js';
+import { button } from './widgets.js';
 
 // see FormSchema
 const KEY = /^[A-Za-z_][A-Za-z0-9_]{0,63}$/;

@@ -8,7 +8,7 @@ style.textContent = baseCss + pickerCss;
 document.head.prepend(style);
 
 // form-js has no localisation, so this maps its English messages to our message keys.
-const SAYINGS = [
+const LIBRARY_MESSAGES = [
   [/^Field is required\.$/, 'required'],
   [/^Field must match pattern/, 'pattern'],
   [/minimum value of (.+)\.$/, 'min'],
@@ -20,7 +20,7 @@ const SAYINGS = [
   [/not a number/, 'number'],
 ];
 // FormInputValidator.MAX_TEXT
-const LONGEST = 4000;
+const MAX_TEXT = 4000;
 const WORDS = { Select: 'select', Search: 'search', 'Add new': 'add', 'No results': 'none' };
 const NUMBERED = /^Remove list item (\d+)$/;
 
@@ -72,7 +72,7 @@ class ChanceryForm extends HTMLElement {
   }
 
   translate(text) {
-    for (const [pattern, key] of SAYINGS) {
+    for (const [pattern, key] of LIBRARY_MESSAGES) {
       const found = pattern.exec(text);
       if (found && this.texts[key]) return this.texts[key].replace('{0}', found[1] ?? '');
     }
@@ -137,9 +137,9 @@ class ChanceryForm extends HTMLElement {
 
   /** Finds texts over the global length limit, in fields without a limit of their own. */
   tooLong(data) {
-    const text = this.translate(`Field must have maximum length of ${LONGEST}.`);
+    const text = this.translate(`Field must have maximum length of ${MAX_TEXT}.`);
     return this.fields()
-      .filter(({ key, validate }) => !validate?.maxLength && String(data[key] ?? '').length > LONGEST)
+      .filter(({ key, validate }) => !validate?.maxLength && String(data[key] ?? '').length > MAX_TEXT)
       .map(({ key, label }) => ({ field: key, label: label ?? key, text }));
   }
 

@@ -1,8 +1,8 @@
 import { layoutProcess } from 'bpmn-auto-layout';
-import { parse, text } from './remainder.js';
+import { parse, text } from './round-trip.js';
 
 /** Returns the model with a generated diagram of its first process. */
-export async function laidOut(xml) {
+export async function autoLayout(xml) {
   // The library follows the flows by <incoming> and <outgoing>, which a file need not have.
   const linked = parse(xml);
   linked.querySelectorAll('incoming, outgoing').forEach((link) => link.remove());

@@ -15,7 +15,7 @@ const HIDDEN_GROUPS = camunda(
   ...['CandidateStarter', 'Tasklist', 'StartInitiator'],
 );
 const HIDDEN_ENTRIES = /^(candidateUsers|assignee|.*TenantId|calledElementBusinessKey.*|delegateVariableMapping.*|.*-(fields|scriptFormat|scriptType))$/;
-const REFUSED_OPTIONS = [
+const UNSUPPORTED_OPTIONS = [
   [/^implementationType$/, ['class', 'expression', 'connector']],
   [/-listenerType$/, ['class', 'expression', 'script']],
   [/Parameter-\d+-type$/, ['list', 'map']],
@@ -74,7 +74,7 @@ class Panel {
     if (id === 'decisionRef') return [this.reference(element, id, 'decisions')];
     if (id === 'calledElement') return [this.attribute(element, id, { options: this.given.offers.processes })];
     if (/Parameter-\d+-scriptValue$/.test(id)) return [this.feel(element, id, original.script)];
-    const [, refused] = REFUSED_OPTIONS.find(([ids]) => ids.test(id)) ?? [];
+    const [, refused] = UNSUPPORTED_OPTIONS.find(([ids]) => ids.test(id)) ?? [];
     return [refused ? without(original, refused) : original];
   }
 

@@ -1,8 +1,8 @@
 import NavigatedViewer from 'bpmn-js/lib/NavigatedViewer';
 import tokens from 'bpmn-js-token-simulation/lib/viewer';
 import tokensCss from 'bpmn-js-token-simulation/assets/css/bpmn-js-token-simulation.css?inline';
-import { addStyle, COLOURS, make } from './page.js';
-import { translateWithin } from './words.js';
+import { addStyle, COLOURS, make } from './dom.js';
+import { translateWithin } from './translation.js';
 
 addStyle(tokensCss);
 

@@ -1,7 +1,7 @@
-import { make } from './page.js';
+import { make } from './dom.js';
 
 /** The toolbar above the canvas. Unlike the palette, it is fully keyboard accessible. */
-export class Tools {
+export class Toolbar {
   constructor(board) {
     this.board = board;
     const { modeler, given, t } = board;

@@ -16,7 +16,7 @@ function keysOf(field) {
 
 const optionKey = (field, option) => `option.${field.key}.${option.value}`;
 
-export class FormWords {
+export class FormTexts {
   /** @param texts for each language, pairs of key and text */
   constructor(texts, language) {
     this.texts = Object.fromEntries(LANGUAGES.map((one) => [one, Object.fromEntries(texts[one] ?? [])]));

@@ -1,13 +1,13 @@
-import { clearFacts } from './clearfacts.js';
-import { clockReport } from './clockreport.js';
+import { publicFacts } from './public-facts.js';
+import { clockReport } from './clock-report.js';
 import { code, facts, make, moment, zoneName } from './dom.js';
-import { isPlain } from './model.js';
+import { isBusinessStep } from './model.js';
 import { membersOf } from './receipt.js';
 import { Titles } from './titles.js';
-import { isSealed, ValueWords } from './valuewords.js';
+import { isCommitment, ValueFormatter } from './value-formatter.js';
 
 /** Process operators' interventions, each of which has a reason. */
-const ORDERS = new Set([
+const INTERVENTIONS = new Set([
   'retried',
   'edited',
   'course-changed',
@@ -24,7 +24,7 @@ export class CaseReport {
   constructor(found, report, language) {
     Object.assign(this, { found, report, say: report.say });
     this.titles = new Titles(found.data.files, language);
-    this.words = new ValueWords(report, this.titles);
+    this.words = new ValueFormatter(report, this.titles);
   }
 
   /** Returns each record with its index and its transitions for this case. */
@@ -69,10 +69,10 @@ export class CaseReport {
       for (const opened of receipt.values) {
         const { name, value, personal } = opened;
         if (!this.titles.field(name)) continue;
-        if (value === undefined || (isSealed(value) && !personal)) withheld.add(name);
+        if (value === undefined || (isCommitment(value) && !personal)) withheld.add(name);
         else shown.set(name, this.words.opened(opened));
       }
-      for (const { kind, name, value } of clearFacts(receipt)) {
+      for (const { kind, name, value } of publicFacts(receipt)) {
         if (kind === 'field' && this.titles.field(name)) shown.set(name, this.words.stated(name, value));
       }
     }
@@ -89,11 +89,11 @@ export class CaseReport {
   steps() {
     const { say } = this;
     const list = make('ol', { className: 'steps' });
-    for (const step of this.transitions().filter((each) => isPlain(each, this.titles.elements))) {
+    for (const step of this.transitions().filter((each) => isBusinessStep(each, this.titles.elements))) {
       const org = step.org ? this.report.organisation(step.org) : '';
-      const told = this.told(step);
+      const description = this.told(step);
       const where = [this.at(step.time), org, say('page.entry', String(step.index))].filter(Boolean).join(' · ');
-      list.append(make('li', {}, [make('span', { textContent: told }), make('span', { className: 'hint', textContent: where })]));
+      list.append(make('li', {}, [make('span', { textContent: description }), make('span', { className: 'hint', textContent: where })]));
     }
     const { locale, zone } = this.report;
     const clock = say('page.zone', zoneName(this.found.asOf, locale, zone));
@@ -107,8 +107,8 @@ export class CaseReport {
   told(step) {
     const key = `transition.${step.type}`;
     if (this.say(key) === key) return this.say('page.step.unknown', String(step.type));
-    const told = this.say(key, this.element(step.element), this.more(step));
-    return ORDERS.has(step.type) ? this.say('page.step.ground', told, this.coded('order', step.ground)) : told;
+    const description = this.say(key, this.element(step.element), this.more(step));
+    return INTERVENTIONS.has(step.type) ? this.say('page.step.ground', description, this.coded('order', step.ground)) : description;
   }
 
   element(id) {

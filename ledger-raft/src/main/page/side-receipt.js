@@ -68,7 +68,7 @@ function anchor({ checkpoint, proof }) {
 }
 
 /** Whether an origin differs from the main ledger's only in its last segment. Otherwise it is a third party's log. */
-function isBeside(log, main) {
+function isSibling(log, main) {
   const last = main.lastIndexOf('/') + 1;
   return log !== main && log.startsWith(main.slice(0, last)) && !log.includes('/', last);
 }
@@ -83,14 +83,14 @@ export async function verifySide(file, verify) {
   const found = await within(lines, verify(rest));
   if (found.verdict !== 'valid') return found;
   const { transitions } = parseObject(found.receipt.record) ?? {};
-  const told = (Array.isArray(transitions) ? transitions : [])
+  const anchored = (Array.isArray(transitions) ? transitions : [])
     .filter((one) => one?.type === 'anchored')
     .map(anchor)
-    .find((one) => one?.log === side.log && isBeside(one.log, found.receipt.checkpoint.origin));
+    .find((one) => one?.log === side.log && isSibling(one.log, found.receipt.checkpoint.origin));
   // only the main ledger's anchors are checked by every member: a shard's leader could write any
-  if (!told || found.key.shard) return { verdict: 'altered', part: 'ANCHOR', field: side.log };
+  if (!anchored || found.key.shard) return { verdict: 'altered', part: 'ANCHOR', field: side.log };
   const leaf = await leafHash(bytesOf(side.record));
-  return (await includes(side.index, leaf, side.proof, told.size, told.root))
-    ? { ...found, side: { ...side, size: told.size } }
+  return (await includes(side.index, leaf, side.proof, anchored.size, anchored.root))
+    ? { ...found, side: { ...side, size: anchored.size } }
     : { verdict: 'altered', part: 'SIDE_RECORD_OR_PROOF', field: side.log };
 }

@@ -1,5 +1,5 @@
 import { base64url, bytesOf, fromBase64, hex, isText, textOf } from './bytes.js';
-import { withReceipts } from './keys.js';
+import { withReceipts } from './key-history.js';
 import { parseLogKey, signedByLog } from './note.js';
 import { sha256 } from './primitives.js';
 import { lastStated, membersOf, ofOneLog, verify } from './receipt.js';
@@ -41,7 +41,7 @@ export async function verifyPage(file, trust, shells) {
 }
 
 /** The key history when the page was created: a list of receipts, as in log.keys. */
-const isHistory = (told) => Array.isArray(told) && told.length > 0 && told.length < MAX_HISTORY && told.every(isText);
+const isHistory = (list) => Array.isArray(list) && list.length > 0 && list.length < MAX_HISTORY && list.every(isText);
 
 /** Parses a page's data block; undefined if it is malformed. */
 export function parseCase(block) {

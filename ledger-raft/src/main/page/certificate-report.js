@@ -1,5 +1,5 @@
 import { code, facts, make, notice } from './dom.js';
-import { findingTitle, sentence } from './findingwords.js';
+import { findingTitle, sentence } from './finding-messages.js';
 import { computedBy } from './primitives.js';
 
 /* Renders case certificates: the overall result, each witness's statement, the findings and the keys. */

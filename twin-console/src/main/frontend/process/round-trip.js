@@ -30,7 +30,7 @@ export function readable(original) {
  * and default values, and adds some content of its own. Comparing the file with an export made before any edit finds
  * these differences. Each later export has them reverted, except where the user changed the same thing.
  */
-export class Remainder {
+export class RoundTripRepair {
   /** Each repair receives the element index of a later export. */
   #mends = [];
 
@@ -41,12 +41,12 @@ export class Remainder {
     for (const [place, node] of had) {
       const twin = kept.get(place);
       if (!twin) continue;
-      const mend = (act) => this.#mends.push((now) => now.has(place) && act(now.get(place), now));
-      if (node instanceof Element && compareValues(node, twin, mend)) continue;
-      findLost(node, (child) => kept.has(placeOf.get(child)) && placeOf.get(child), mend);
+      const repair = (act) => this.#mends.push((now) => now.has(place) && act(now.get(place), now));
+      if (node instanceof Element && compareValues(node, twin, repair)) continue;
+      findLost(node, (child) => kept.has(placeOf.get(child)) && placeOf.get(child), repair);
       for (const added of keepAdded ? [] : twin.children) {
         if ([added, ...added.querySelectorAll('*')].some((part) => had.has(placeOf.get(part)))) continue;
-        mend((_, now) => now.get(placeOf.get(added))?.isEqualNode(added) && now.get(placeOf.get(added)).remove());
+        repair((_, now) => now.get(placeOf.get(added))?.isEqualNode(added) && now.get(placeOf.get(added)).remove());
       }
     }
   }
@@ -55,19 +55,19 @@ export class Remainder {
     if (this.#mends.length === 0) return xml;
     const document = parse(xml);
     const now = places(document);
-    this.#mends.forEach((mend) => mend(now));
+    this.#mends.forEach((repair) => repair(now));
     return text(document);
   }
 }
 
 /** @returns whether the element's content is restored as a whole */
-function compareValues(element, twin, mend) {
+function compareValues(element, twin, repair) {
   const all = new Map([...twin.attributes, ...element.attributes].map((one) => [`${one.namespaceURI} ${one.localName}`, one]));
   for (const { namespaceURI, localName, name } of all.values()) {
     const value = (of) => of.getAttributeNS(namespaceURI, localName);
     // Namespaces that bpmn-js declares may be needed by now.
     if (value(element) === value(twin) || (name.startsWith('xmlns') && (value(twin) !== null || name === 'xmlns'))) continue;
-    mend((later) => {
+    repair((later) => {
       if (value(later) !== value(twin) || (!namespaceURI && later.localName !== twin.localName)) return;
       if (value(element) === null) later.removeAttributeNS(namespaceURI, localName);
       else later.setAttributeNS(namespaceURI, name, value(element));
@@ -76,14 +76,14 @@ function compareValues(element, twin, mend) {
   // bpmn-js would move text between elements in front of them.
   const worded = [...element.childNodes].some((child) => child instanceof Text && child.data.trim());
   if (worded && element.innerHTML !== twin.innerHTML) {
-    mend((later) => later.innerHTML === twin.innerHTML && later.replaceChildren(...element.cloneNode(true).childNodes));
+    repair((later) => later.innerHTML === twin.innerHTML && later.replaceChildren(...element.cloneNode(true).childNodes));
     return true;
   }
   return false;
 }
 
 /** Reinserts each node after its nearest preceding sibling that still exists. */
-function findLost(node, keptAt, mend) {
+function findLost(node, keptAt, repair) {
   const elders = [];
   const lost = [];
   for (const child of node.childNodes) {
@@ -91,7 +91,7 @@ function findLost(node, keptAt, mend) {
     else if (!(child instanceof Text)) lost.unshift([child, elders.length]);
   }
   for (const [child, count] of lost) {
-    mend((parent, now) => {
+    repair((parent, now) => {
       const elder = elders.findLast((place, at) => at < count && now.get(place)?.parentNode === parent);
       const indent = child.previousSibling instanceof Text && child.previousSibling.data.match(/\n[ \t]*$/);
       const nodes = [...(indent || []), child.cloneNode(true)];

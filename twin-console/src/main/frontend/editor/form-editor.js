@@ -2,21 +2,21 @@ import { FormEditor } from '@bpmn-io/form-js-editor';
 import editorCss from '@bpmn-io/form-js-editor/dist/assets/form-js-editor-base.css?inline';
 import dragCss from '@bpmn-io/form-js-editor/dist/assets/dragula.css?inline';
 import '../form/chancery-form.js';
-import { addStyle, make } from '../process/page.js';
+import { addStyle, make } from '../process/dom.js';
 import { FormPanel, OPTIONS, VALUES } from './form-panel.js';
-import { FormWords, labelOf, LANGUAGES } from './form-words.js';
-import { afterDrawing, button, showMarks, translator } from './parts.js';
+import { FormTexts, labelOf, LANGUAGES } from './form-texts.js';
+import { afterDrawing, button, showMarkers, translator } from './widgets.js';
 
 addStyle(editorCss, dragCss);
 
 /** The field types that the engine supports and public service forms need. */
 const PALETTE = [...VALUES, 'group', 'text', 'separator'];
 /** The form-js editor has no localisation either. */
-const SAYINGS =
+const LIBRARY_MESSAGES =
   '.fjs-empty-component-text, .fjs-empty-editor-card > :is(h2, span), .fjs-select-placeholder, .fjs-repeat-render-footer span';
 
 /** The form editor: the form-js canvas with our own palette, properties panel and preview. */
-export class FormBoard {
+export class FormFileEditor {
   #marks = [];
   #editing = false;
 
@@ -24,7 +24,7 @@ export class FormBoard {
     this.given = given;
     this.listener = listener;
     this.t = translator(given.words);
-    this.words = new FormWords(given.texts, given.language);
+    this.words = new FormTexts(given.texts, given.language);
     this.panel = new FormPanel(this);
     this.canvas = make('div', { class: 'form-canvas' });
     this.preview = make('div', { class: 'form-preview', hidden: '' });
@@ -222,9 +222,9 @@ export class FormBoard {
     const of = (field) => this.#marks.filter(({ element }) => field && [nameOf(field), field.id].includes(element));
     const fields = new Map(this.editor ? this.fields().map((field) => [field.id, field]) : []);
     for (const element of this.canvas.querySelectorAll('.fjs-element[data-id]')) {
-      showMarks(element, of(fields.get(element.dataset.id)));
+      showMarkers(element, of(fields.get(element.dataset.id)));
     }
-    for (const { firstChild: saying } of this.canvas.querySelectorAll(SAYINGS)) {
+    for (const { firstChild: saying } of this.canvas.querySelectorAll(LIBRARY_MESSAGES)) {
       if (saying?.data && /^[ -~]+$/.test(saying.data)) saying.data = this.t(saying.data);
     }
     for (const control of this.canvas.querySelectorAll('.fjs-context-pad-item')) {

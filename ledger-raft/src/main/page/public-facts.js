@@ -1,13 +1,13 @@
-import { Written } from './json.js';
+import { JsonNumber } from './json.js';
 import { membersOf } from './receipt.js';
 
 /* Extracts a record's plaintext values: the facts that the process declares public, and the basis of decisions. */
 
 const isObject = (value) =>
-  value !== null && typeof value === 'object' && !Array.isArray(value) && !(value instanceof Written);
+  value !== null && typeof value === 'object' && !Array.isArray(value) && !(value instanceof JsonNumber);
 
 /** @returns {{kind: 'field'|'inputs'|'outputs'|'rules'|'status'|'deadline', name: string, value: any}[]} */
-export function clearFacts(receipt) {
+export function publicFacts(receipt) {
   const { transitions } = membersOf(receipt);
   const all = (Array.isArray(transitions) ? transitions : []).filter(isObject).flatMap((each) => [
     ...named(KINDS[each.type] ?? 'field', each.facts),
@@ -16,9 +16,9 @@ export function clearFacts(receipt) {
   // every gateway records its facts again, even if they are unchanged
   const last = new Map();
   return all.filter(({ kind, name, value }) => {
-    const [key, told] = [`${kind}.${name}`, JSON.stringify(value)];
-    const news = last.get(key) !== told;
-    last.set(key, told);
+    const [key, json] = [`${kind}.${name}`, JSON.stringify(value)];
+    const news = last.get(key) !== json;
+    last.set(key, json);
     return news;
   });
 }

@@ -1,9 +1,9 @@
-import { make } from './page.js';
+import { make } from './dom.js';
 
 const SIGNS = { ERROR: '✕', WARNING: '!', COMMENT: '…' };
 
 /** Shows findings and comments as markers on the elements. The lists below the editor have the same content. */
-export function showMarks(modeler, marks, t) {
+export function showMarkers(modeler, marks, t) {
   const overlays = modeler.get('overlays');
   const elements = modeler.get('elementRegistry');
   overlays.remove({ type: 'mark' });

@@ -1,12 +1,12 @@
-import { make } from '../process/page.js';
-import { button, showMarks, translator } from './parts.js';
+import { make } from '../process/dom.js';
+import { button, showMarkers, translator } from './widgets.js';
 
 const KEY = /^[\w.-]{1,200}$/;
 /** The maximum number of rows rendered. Search finds the others. */
-const MOST = 1000;
+const MAX_ROWS = 1000;
 
 /** A service's texts, the languages side by side. */
-export class TextsBoard {
+export class TextsFileEditor {
   #rows = new Map();
   #marks = [];
 
@@ -90,13 +90,13 @@ export class TextsBoard {
     const wanted = this.search.value.trim().toLowerCase();
     const has = (key) => [key, ...this.#said(key)].some((text) => text.toLowerCase().includes(wanted));
     this.found = this.keys.filter((key) => has(key) && (!this.missing.checked || this.#lacks(key)));
-    this.body.replaceChildren(...this.found.slice(0, MOST).map((key) => this.#row(key)));
+    this.body.replaceChildren(...this.found.slice(0, MAX_ROWS).map((key) => this.#row(key)));
     this.#count();
   }
 
   #count() {
     const text = this.t('count', {
-      shown: Math.min(this.found.length, MOST),
+      shown: Math.min(this.found.length, MAX_ROWS),
       all: this.keys.length,
       missing: this.keys.filter((key) => this.#lacks(key)).length,
     });
@@ -136,6 +136,6 @@ export class TextsBoard {
   }
 
   #decorate(row, key) {
-    showMarks(row.firstChild, this.#marks.filter(({ element }) => element === key));
+    showMarkers(row.firstChild, this.#marks.filter(({ element }) => element === key));
   }
 }

@@ -1,8 +1,8 @@
 import { bytesOf, hashOf, isText, Malformed, numberOf, saltOf } from './bytes.js';
-import { objectIn, parseObject, Written } from './json.js';
+import { objectIn, parseObject, JsonNumber } from './json.js';
 import { includes, leafHash } from './merkle.js';
 import { isInstant } from './note.js';
-import { begins, headOf, pathIn, within } from './side.js';
+import { begins, headOf, pathIn, within } from './side-receipt.js';
 
 /*
  * Verifies a reading's receipt (see ReadingReceiptText): the reading, its inclusion proof for a root in a side ledger's
@@ -35,9 +35,9 @@ export async function verifyReading(file, verify) {
   const { index, proof } = pathIn(lines, 2);
   const found = await within(lines, verify(rest));
   if (found.verdict !== 'valid') return found;
-  const told = objectIn(found.side.record);
-  const size = told?.get('events') instanceof Written ? numberOf(told.get('events').text) : undefined;
-  const root = hashOf(told?.get('root'));
+  const sideRecord = objectIn(found.side.record);
+  const size = sideRecord?.get('events') instanceof JsonNumber ? numberOf(sideRecord.get('events').text) : undefined;
+  const root = hashOf(sideRecord?.get('root'));
   return size && root && (await includes(index, await leafHash(bytesOf(lines[1])), proof, size, root))
     ? { ...found, reading }
     : { verdict: 'altered', part: 'READING', field: found.side.log };

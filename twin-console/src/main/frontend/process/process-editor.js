@@ -12,25 +12,25 @@ import bpmnCss from 'bpmn-js/dist/assets/bpmn-js.css?inline';
 import fontCss from 'bpmn-js/dist/assets/bpmn-font/css/bpmn-embedded.css?inline';
 import panelCss from '@bpmn-io/properties-panel/dist/assets/properties-panel.css?inline';
 import templatesCss from 'bpmn-js-element-templates/dist/assets/element-templates.css?inline';
-import { showMarks } from './marks.js';
+import { showMarkers } from './markers.js';
 import { Names, namesSchema } from './names.js';
 import { keepOrder } from './order.js';
-import { addStyle, COLOURS, make } from './page.js';
+import { addStyle, COLOURS, make } from './dom.js';
 import panel from './panel.js';
 import readOnly from './read-only.js';
-import { parse, readable, Remainder } from './remainder.js';
+import { parse, readable, RoundTripRepair } from './round-trip.js';
 import templates, { filled } from './templates.js';
-import { Tools } from './tools.js';
-import { translateWithin, translator } from './words.js';
+import { Toolbar } from './toolbar.js';
+import { translateWithin, translator } from './translation.js';
 
 addStyle(diagramCss, bpmnCss, fontCss, panelCss, templatesCss);
 
 /** Task names are unreadable below this zoom, so a large diagram opens at its start. */
-const READABLE = 0.7;
+const MIN_READABLE_ZOOM = 0.7;
 const PALETTE = 130;
 
 /** One file in the modeler: canvas, properties and tools. */
-export class Board {
+export class ProcessFileEditor {
   constructor(host, given, listener) {
     this.host = host;
     this.given = given;
@@ -61,7 +61,7 @@ export class Board {
     this.modeler.on('import.parse.complete', ({ definitions }) => void (definitions && this.names.show(definitions)));
     this.modeler.on('shape.add', ({ element }) => this.makeRoom(element));
     this.titles = translateWithin(this.properties, this.t, "[title='Open pop-up editor'], [title='Select a template']");
-    this.tools = new Tools(this);
+    this.tools = new Toolbar(this);
     host.toggleAttribute('data-read-only', !given.editable);
     host.replaceChildren(this.tools.bar, this.notes, this.canvas, this.properties);
   }
@@ -72,7 +72,7 @@ export class Board {
     const { warnings } = await this.modeler.importXML(drawn ? readable(original) : await this.layOut(readable(original)));
     this.reorder = keepOrder(this.modeler.getDefinitions());
     this.untouched = await this.serialised();
-    this.remainder = new Remainder(original, parse(this.untouched), !drawn);
+    this.remainder = new RoundTripRepair(original, parse(this.untouched), !drawn);
     if (warnings.length > 0) this.tell('own.unread', warnings.map(({ message }) => message));
     await panelListens();
     this.listen();
@@ -87,8 +87,8 @@ export class Board {
   }
 
   async layOut(bare) {
-    const { laidOut } = await import('./layout.js');
-    const xml = await laidOut(bare);
+    const { autoLayout } = await import('./layout.js');
+    const xml = await autoLayout(bare);
     this.tell('own.laid-out');
     return xml;
   }
@@ -139,7 +139,7 @@ export class Board {
     }
     const { inner, outer } = canvas.viewbox();
     const whole = Math.min(1, (outer.width - PALETTE - 20) / inner.width, (outer.height - 40) / inner.height);
-    const scale = Math.max(READABLE, whole);
+    const scale = Math.max(MIN_READABLE_ZOOM, whole);
     const corner = { x: inner.x - PALETTE / scale, y: inner.y - 20 / scale };
     if (outer.width > 0) canvas.viewbox({ ...corner, width: outer.width / scale, height: outer.height / scale });
   }
@@ -160,7 +160,7 @@ export class Board {
   }
 
   mark(marks) {
-    showMarks(this.modeler, marks, this.t);
+    showMarkers(this.modeler, marks, this.t);
   }
 
   endTyping() {

@@ -1,5 +1,5 @@
 import { moment } from './dom.js';
-import { valueIn, Written } from './json.js';
+import { valueIn, JsonNumber } from './json.js';
 
 /*
  * Formats values for display only. Verification uses the committed text, which is also shown. A variable is committed
@@ -14,14 +14,14 @@ const AMOUNT = /^-?\d{4,15}\.\d{2}$/;
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d{1,9})?)?Z$/;
 const LATEST = 8.64e15; // ECMA-262 §21.4.1.1
 
-const isComposed = (value) => value !== null && typeof value === 'object' && !(value instanceof Written);
+const isComposed = (value) => value !== null && typeof value === 'object' && !(value instanceof JsonNumber);
 
 const membersOf = (value) => (value instanceof Map ? [...value] : Object.entries(value));
 
 /** Whether the value is a personal field's commitment rather than its content. */
-export const isSealed = (value) => /^[-_A-Za-z0-9]{43}$/.test(value);
+export const isCommitment = (value) => /^[-_A-Za-z0-9]{43}$/.test(value);
 
-export class ValueWords {
+export class ValueFormatter {
   /** @param titles see titles.js */
   constructor({ say, locale, zone }, titles) {
     Object.assign(this, { say, locale, zone, titles });
@@ -30,7 +30,7 @@ export class ValueWords {
   /** Formats a disclosed value. */
   opened({ name, value, personal }) {
     if (personal) return this.text(name, personal.text);
-    if (isSealed(value)) return this.say('value.sealed', value);
+    if (isCommitment(value)) return this.say('value.sealed', value);
     const [, type, text] = /^([a-zA-Z]+):([^]*)$/.exec(value) ?? [];
     if (type !== undefined) return this.typed(name, type, text);
     const [, part, inner] = /^(inputs|outputs)\.(.+)$/.exec(name) ?? [];
@@ -78,7 +78,7 @@ export class ValueWords {
     const { say } = this;
     if (value === null || value === undefined) return say('value.none');
     if (typeof value === 'boolean') return say(value ? 'value.1' : 'value.0');
-    if (typeof value === 'number' || value instanceof Written) return this.number(String(value));
+    if (typeof value === 'number' || value instanceof JsonNumber) return this.number(String(value));
     if (typeof value === 'string') {
       if (INSTANT.test(value) && !Number.isNaN(Date.parse(value))) return this.at(Date.parse(value));
       return value === '' ? say('value.empty') : (this.titles.option(name, value) ?? this.amount(value));

@@ -10,8 +10,8 @@ import literalCss from 'dmn-js/dist/assets/dmn-js-literal-expression.css?inline'
 import boxedCss from 'dmn-js/dist/assets/dmn-js-boxed-expression.css?inline';
 import boxedControlsCss from 'dmn-js/dist/assets/dmn-js-boxed-expression-controls.css?inline';
 import fontCss from 'dmn-js/dist/assets/dmn-font/css/dmn-embedded.css?inline';
-import { addStyle, COLOURS, make } from '../process/page.js';
-import { afterDrawing, button, showMarks, translator } from './parts.js';
+import { addStyle, COLOURS, make } from '../process/dom.js';
+import { afterDrawing, button, showMarkers, translator } from './widgets.js';
 
 // The font is included twice: inline, and as files for old browsers. Vaadin's import is not a plain string.
 const font = String(fontCss).replace(/@font-face\s*{[^}]*\.eot[^}]*}/, '');
@@ -22,7 +22,7 @@ const TYPES = ['string', 'boolean', 'integer', 'number', 'dateTime', 'Any'];
 const VIEWERS = ['drd', 'decisionTable', 'literalExpression', 'boxedExpression'];
 
 /** A DMN file in dmn-js, with a tab for its diagram and for each decision. */
-export class DecisionBoard {
+export class DecisionFileEditor {
   #marks = [];
   #selected = '';
 
@@ -154,18 +154,18 @@ export class DecisionBoard {
     const views = this.dmn?.getViews() ?? [];
     for (const tab of this.tabs.children) {
       const view = views.find(({ id }) => id === tab.dataset.view);
-      if (view) showMarks(tab, of(idsOf(view)));
+      if (view) showMarkers(tab, of(idsOf(view)));
     }
     this.canvas.querySelector('.tjs-table-container')?.setAttribute('tabindex', 0); // it scrolls
     const rules = new Map((this.dmn?.getActiveView()?.element.decisionLogic?.rule ?? []).map((rule) => [rule.id, rule]));
     for (const cell of this.canvas.querySelectorAll('td.rule-index[data-row-id]')) {
       const ids = idsOfRule(rules.get(cell.dataset.rowId) ?? {});
-      showMarks(cell, of(ids));
+      showMarkers(cell, of(ids));
       cell.parentElement.toggleAttribute('data-chosen', ids.includes(this.#selected));
     }
     for (const shape of this.canvas.querySelectorAll('.djs-shape')) {
       const view = views.find(({ id }) => id === shape.dataset.elementId);
-      showMarks(shape, of(view ? idsOf(view) : [shape.dataset.elementId]));
+      showMarkers(shape, of(view ? idsOf(view) : [shape.dataset.elementId]));
     }
     const text = of([this.#selected, this.place()]).map((mark) => mark.text).join('\n');
     if (this.said.textContent !== text) this.said.textContent = text;

@@ -2,4 +2,4 @@ import english from './words/en.json';
 import chinese from './words/zh-CN.json';
 
 /** Messages by language. */
-export const WORDS = { en: english, 'zh-CN': chinese };
+export const MESSAGES = { en: english, 'zh-CN': chinese };

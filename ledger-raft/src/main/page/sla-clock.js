@@ -1,4 +1,4 @@
-import { dayOf, instant, offsets, period, timeOfDay, ToldDays } from './tolddays.js';
+import { dayOf, instant, offsets, period, timeOfDay, RecordedCalendar } from './recorded-calendar.js';
 
 /*
  * Replays a case's legal clock from its public records and recomputes its deadlines (ADR 0033). Must match
@@ -8,7 +8,7 @@ import { dayOf, instant, offsets, period, timeOfDay, ToldDays } from './tolddays
 /** An upper bound on transaction duration and on clock skew between members. */
 const LEEWAY = 10 * 60_000;
 
-const MOST_GROUNDS = 32;
+const MAX_REASONS = 32;
 
 const text = (value) => (typeof value === 'string' ? value : '');
 const members = (value) => (value?.constructor === Object ? value : {});
@@ -18,7 +18,7 @@ function need(fits) {
   if (!fits) throw new RangeError('it fits nothing that was told before');
 }
 
-export class ToldClock {
+export class SlaClockVerifier {
   /** @type {{promised: number, statutory: number}|undefined} the recomputed deadlines; undefined without a clock */
   dates;
 
@@ -36,9 +36,9 @@ export class ToldClock {
    */
   follows(transitions, time) {
     this.sound = true;
-    for (const told of transitions) {
+    for (const transition of transitions) {
       try {
-        this.take(told, time);
+        this.take(transition, time);
       } catch (error) {
         if (!(error instanceof RangeError)) throw error;
         this.sound = false;
@@ -49,7 +49,7 @@ export class ToldClock {
     return this.sound;
   }
 
-  take(told, time) {
+  take(transition, time) {
     const act = {
       'clock-started': this.start,
       'clock-paused': this.pause,
@@ -59,24 +59,24 @@ export class ToldClock {
       'clock-escalated': this.escalate,
       deadlines: this.terms && this.count, // the deadlines of a case without a clock cannot be recomputed
       __proto__: null,
-    }[text(told.type)];
-    act?.call(this, told, instant(text(time)));
+    }[text(transition.type)];
+    act?.call(this, transition, instant(text(time)));
   }
 
   hold(lawful) {
     this.sound &&= lawful;
   }
 
-  start(told, recorded) {
-    const listed = Object.entries(members(told.grounds));
-    need(listed.length <= MOST_GROUNDS);
+  start(transition, recorded) {
+    const listed = Object.entries(members(transition.grounds));
+    need(listed.length <= MAX_REASONS);
     this.terms = {
-      from: instant(text(told.from)),
-      offset: offsets(text(told.zone)),
-      closing: timeOfDay(text(told.closing)),
-      promised: period(text(told.promised)),
-      statutory: period(text(told.statutory)),
-      extension: text(told.extension) === '' ? undefined : period(told.extension),
+      from: instant(text(transition.from)),
+      offset: offsets(text(transition.zone)),
+      closing: timeOfDay(text(transition.closing)),
+      promised: period(text(transition.promised)),
+      statutory: period(text(transition.statutory)),
+      extension: text(transition.extension) === '' ? undefined : period(transition.extension),
       grounds: new Map(listed.map(([ground, longest]) => [ground, period(text(longest))])),
     };
     this.hold(this.terms.from <= recorded + LEEWAY);
@@ -84,9 +84,9 @@ export class ToldClock {
     Object.assign(this, { paused: false, justPaused: false, extended: false });
   }
 
-  pause(told, recorded) {
-    need(this.dates && this.pauses.length < MOST_GROUNDS);
-    const pause = { ground: text(told.ground), from: instant(text(told.from)), until: instant(text(told.until)) };
+  pause(transition, recorded) {
+    need(this.dates && this.pauses.length < MAX_REASONS);
+    const pause = { ground: text(transition.ground), from: instant(text(transition.from)), until: instant(text(transition.until)) };
     const listed = this.terms.grounds.has(pause.ground);
     this.hold(listed && this.pauses.every(({ ground }) => ground !== pause.ground));
     this.hold(!this.paused || pause.from > this.pauses.at(-1).until);
@@ -95,9 +95,9 @@ export class ToldClock {
     Object.assign(this, { paused: true, justPaused: listed, datesOwed: true });
   }
 
-  resume(told, recorded) {
+  resume(transition, recorded) {
     need(this.paused);
-    const until = instant(text(told.until));
+    const until = instant(text(transition.until));
     const last = this.pauses.at(-1);
     this.hold(until <= recorded + LEEWAY && until <= last.until);
     this.datesOwed ||= until < last.until;
@@ -105,7 +105,7 @@ export class ToldClock {
     this.paused = false;
   }
 
-  extend(told, recorded) {
+  extend(transition, recorded) {
     need(this.dates);
     this.hold(!this.extended && this.terms.extension !== undefined && recorded - LEEWAY <= this.dates.statutory);
     Object.assign(this, { extended: true, datesOwed: true });
@@ -117,10 +117,10 @@ export class ToldClock {
     this.escalated.add(limit);
   }
 
-  count(told) {
+  count(transition) {
     const { terms, pauses } = this;
-    Object.assign(this, { lastDates: told, datesOwed: false });
-    const calendar = new ToldDays(terms, days(told.off), days(told.work));
+    Object.assign(this, { lastDates: transition, datesOwed: false });
+    const calendar = new RecordedCalendar(terms, days(transition.off), days(transition.work));
     if (this.justPaused) {
       this.justPaused = false;
       const pause = pauses.at(-1);
@@ -132,7 +132,7 @@ export class ToldClock {
     const statutory = calendar.end(terms.from, { ...terms.statutory, days: terms.statutory.days + more }, pauses);
     const promised = Math.min(calendar.end(terms.from, terms.promised, pauses), statutory);
     this.dates = { promised, statutory };
-    const stated = members(told.facts);
+    const stated = members(transition.facts);
     this.hold(instant(text(stated.promised)) === promised && instant(text(stated.statutory)) === statutory);
   }
 }

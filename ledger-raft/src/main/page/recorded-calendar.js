@@ -6,7 +6,7 @@
 const DAY = 86_400_000;
 
 /** Bounds the computation, whatever a record contains. */
-const MOST = 15_000;
+const MAX_DAYS = 15_000;
 
 function unreadable() {
   throw new RangeError('a record tells what cannot be counted');
@@ -38,7 +38,7 @@ export function offsets(zone) {
   };
 }
 
-export class ToldDays {
+export class RecordedCalendar {
   /**
    * @param {Set<number>} off holidays that fall on Monday to Friday
    * @param {Set<number>} work Saturdays and Sundays that are working days
@@ -56,7 +56,7 @@ export class ToldDays {
 
   /** Returns the first matching day, from this one on, at whose closing time the clock is running. */
   running(first, pauses, wanted) {
-    for (let day = first; day < first + MOST; day++) {
+    for (let day = first; day < first + MAX_DAYS; day++) {
       const close = pauses.length > 0 && this.close(day);
       if (pauses.every(({ from, until }) => close < from || close > until) && wanted(day)) return day;
     }

@@ -1,6 +1,6 @@
-import { make } from '../process/page.js';
+import { make } from '../process/dom.js';
 
-const GRAVEST_FIRST = ['ERROR', 'WARNING', 'COMMENT'];
+const SEVERITY_ORDER = ['ERROR', 'WARNING', 'COMMENT'];
 
 /** Looks up our messages by key, and a library's by their English text. */
 export function translator(words) {
@@ -20,8 +20,8 @@ export function button(text, act, attributes = {}) {
 }
 
 /** The style sheet shows an icon for the most severe marker; the tooltip lists all. */
-export function showMarks(element, marks) {
-  const kind = GRAVEST_FIRST.find((one) => marks.some((mark) => mark.kind === one));
+export function showMarkers(element, marks) {
+  const kind = SEVERITY_ORDER.find((one) => marks.some((mark) => mark.kind === one));
   if (kind) {
     element.dataset.mark = kind;
     element.title = marks.map(({ text }) => text).join('\n');

@@ -6,10 +6,11 @@ import { parseLogKey } from './note.js';
 const isKeyName = (name) => name !== '' && !/[+\s\p{Z}\p{Cc}]/u.test(name);
 
 /** Whether a file looks like a certification policy. */
-export const isSealPolicy = (text) => text !== undefined && /^needed[ \t]+\d+[ \t]*$/m.test(text) && /^judge[ \t]/m.test(text);
+export const isCertificationPolicy = (text) =>
+  text !== undefined && /^needed[ \t]+\d+[ \t]*$/m.test(text) && /^judge[ \t]/m.test(text);
 
 /** @returns {Promise<{origin: string, judges: {label: string, key: object}[], witnesses: number, needed: number}|undefined>} */
-export async function parseSealPolicy(text) {
+export async function parseCertificationPolicy(text) {
   const judges = [];
   let origin;
   let needed;

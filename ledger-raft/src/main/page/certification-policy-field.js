@@ -1,8 +1,8 @@
 import { make } from './dom.js';
-import { parseSealPolicy } from './sealpolicy.js';
+import { parseCertificationPolicy } from './certification-policy.js';
 
 /** The input field for the certification policy, which comes from the server, from a file or from typed text. */
-export class SealBox {
+export class CertificationPolicyField {
   /** @param {() => void} changed called when the user changes the policy */
   constructor(say, changed) {
     this.from = 'address';
@@ -30,6 +30,6 @@ export class SealBox {
 
   /** Undefined if there is none, or it is not well-formed. */
   policy() {
-    return parseSealPolicy(this.text.value);
+    return parseCertificationPolicy(this.text.value);
   }
 }

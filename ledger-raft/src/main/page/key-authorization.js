@@ -4,7 +4,7 @@ import { isSigned } from './primitives.js';
 
 /* Checks which officers authorised a change of the log's keys, as KeyChangeRecord does. */
 
-const FOR_A_THEFT = 2;
+const COMPROMISE_APPROVALS = 2;
 
 /** Whether an officers file has any content, valid or not. */
 export const names = (text) => linesOf(text ?? '').length > 0;
@@ -39,15 +39,15 @@ function orderOf(origin, events) {
 }
 
 /** Parses a record's authority: its signatures, if any, and whether all are well-formed. */
-export async function authorityOf(told = []) {
+export async function authorityOf(authority = []) {
   const lines = [];
-  for (const each of Array.isArray(told) ? told : []) {
+  for (const each of Array.isArray(authority) ? authority : []) {
     const { key, signature } = Object(each);
     const named = typeof key === 'string' ? await parseLogKey(key) : undefined;
     const bytes = fromBase64(signature);
     if (named && bytes) lines.push({ key: named, bytes });
   }
-  return { lines, readable: Array.isArray(told) && lines.length === told.length };
+  return { lines, readable: Array.isArray(authority) && lines.length === authority.length };
 }
 
 /**
@@ -57,8 +57,8 @@ export async function authorityOf(told = []) {
  * @returns {Promise<{kind: 'ordered'|'claimed'|'unordered', names: string[], needed: number}>} 'claimed' if no officers
  *   are configured
  */
-export async function orderedBy(officers, { lines, readable }, origin, events, index) {
-  const needed = events.some(({ type }) => type === 'key-compromised') ? FOR_A_THEFT : 1;
+export async function checkAuthorization(officers, { lines, readable }, origin, events, index) {
+  const needed = events.some(({ type }) => type === 'key-compromised') ? COMPROMISE_APPROVALS : 1;
   if (!officers && readable && lines.length === 0) return { kind: 'claimed', names: [], needed };
   const order = orderOf(origin, events);
   const mayOrder = ({ key }) =>

@@ -15,8 +15,9 @@ const WRITTEN = /"signature":\{"algorithm":"([a-z0-9-]+)","key":"([^"\\]+)","val
 export async function nodeKey(record, members) {
   const [written, algorithm, named, value] = WRITTEN.exec(record) ?? [];
   if (written === undefined) return undefined;
-  const told = Object(members.signature);
-  if (Object.keys(told).length !== 3 || told.algorithm !== algorithm || told.key !== named || told.value !== value) return undefined;
+  const declared = Object(members.signature);
+  if (Object.keys(declared).length !== 3 || declared.algorithm !== algorithm ||
+      declared.key !== named || declared.value !== value) return undefined;
   const signed = record.replace(WRITTEN, '');
   if (WRITTEN.test(signed)) return undefined; // otherwise two verifiers could strip different signatures
   const key = await parseLogKey(named);
