@@ -1,5 +1,6 @@
 package org.chancery;
 
+import org.chancery.audit.conformance.ConformanceService;
 import com.vaadin.flow.component.html.H2;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
@@ -173,7 +174,7 @@ class NodeConfiguration {
                 .map(named::withRecordKey)
                 .orElse(named);
         ShardedEngine engine = ShardedEngine.start(signing, quorum.ledger(), quorum.subjectKeys());
-        quorum.ledger().witnesses().startChecking(engine::newConformanceChecker);
+        ConformanceService.of(quorum.ledger().witnesses()).startChecking(engine::newConformanceChecker);
         return engine;
     }
 

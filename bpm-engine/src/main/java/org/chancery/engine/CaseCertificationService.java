@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.audit.StructuredMessage;
-import org.chancery.ledger.CertificationStatus;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.CertificationStatus;
+import org.chancery.audit.conformance.ConformanceFinding;
 
 /**
  * Provides the conformance findings, recorded deviations and certificates of cases (I5).

@@ -2,7 +2,7 @@ package org.chancery.engine;
 
 import java.time.Duration;
 import java.util.function.Consumer;
-import org.chancery.ledger.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.ledger.Ledger;
 
 /**

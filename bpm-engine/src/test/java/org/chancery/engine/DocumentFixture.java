@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 import org.chancery.engine.DocumentService.Type;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.ledger.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceChecker;
 
 /** A gated node with low document limits and a virus scanner. */
 public final class DocumentFixture implements AutoCloseable {

@@ -45,7 +45,7 @@ class EngineArchitectureTest {
     @ArchTest
     static final ArchRule onlyLedgerApiIsUsed = noClasses()
             .should()
-            .dependOnClassesThat(resideInAnyPackage("org.chancery.ledger.*..")
+            .dependOnClassesThat(resideInAnyPackage("org.chancery.ledger.*..", "..audit.attestation..", "..audit.witness..")
                     .and(resideOutsideOfPackage("org.chancery.ledger.proof"))
                     .and(not(type(AnchorVerifier.class))));
 
@@ -109,6 +109,7 @@ class EngineArchitectureTest {
                             "java..",
                             "org.chancery.engine.conformance..",
                             "org.chancery.audit",
+                            "org.chancery.audit.conformance",
                             "org.chancery.ledger",
                             "org.operaton.bpm.model..",
                             "org.camunda.feel..",

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.audit.conformance.ConformanceService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -7,20 +8,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.chancery.ledger.CertificationStatus;
+import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.ConformanceChecker;
-import org.chancery.ledger.ConformanceFinding;
-import org.chancery.ledger.ConformanceStatement;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
-import org.chancery.ledger.attestation.ConformanceStatementFactory;
+import org.chancery.audit.attestation.ConformanceStatementFactory;
 
 /** Witnesses whose signatures and statements are set by the test. */
-final class FakeWitnesses implements WitnessService {
+final class FakeWitnesses implements WitnessService, ConformanceService {
 
     static final Instant AT = Instant.parse("2026-03-02T02:00:00Z");
     static final String ERROR = "It cannot be reached";

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.audit.conformance.ConformanceService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.LicenceNodeFixture.awaitCondition;
 import static org.chancery.engine.ShardedNodeFixture.EAST;
@@ -147,6 +148,6 @@ class LogOnlyNodeIT {
                         "engine-" + node, temp.resolve("engine-" + node), context -> {})
                 .withTimers(TestTimers.FAST);
         engines.put(node, ShardedEngine.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys()));
-        ledgerNode.ledger().witnesses().startChecking(engines.get(node)::newConformanceChecker);
+        ConformanceService.of(ledgerNode.ledger().witnesses()).startChecking(engines.get(node)::newConformanceChecker);
     }
 }

@@ -26,8 +26,8 @@ import org.chancery.engine.ProcessAdminService.State;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.ledger.ConformanceChecker;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.operaton.bpm.engine.ManagementService;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.audit.conformance.ConformanceService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
@@ -47,7 +48,7 @@ class SelfHealingIT extends ThreeNodeFixture {
                         .withTimers(TestTimers.FAST),
                 ledgerNode.ledger(),
                 ledgerNode.subjectKeys());
-        ledgerNode.ledger().witnesses().startChecking(engine::newConformanceChecker);
+        ConformanceService.of(ledgerNode.ledger().witnesses()).startChecking(engine::newConformanceChecker);
         nodes.put(node, new Node(ledgerNode, engine));
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.audit.conformance.ConformanceService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -27,7 +28,7 @@ import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.ledger.CertificationStatus;
+import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.node.LedgerNode;
@@ -64,7 +65,7 @@ class StandbyIT extends ThreeNodeFixture {
                         .withTimers(TestTimers.FAST),
                 ledgerNode.ledger(),
                 ledgerNode.subjectKeys());
-        ledgerNode.ledger().witnesses().startChecking(engine::newConformanceChecker);
+        ConformanceService.of(ledgerNode.ledger().witnesses()).startChecking(engine::newConformanceChecker);
         nodes.put(node, new Node(ledgerNode, engine));
     }
 
@@ -213,10 +214,7 @@ class StandbyIT extends ThreeNodeFixture {
                     .hasSizeGreaterThanOrEqualTo(2);
             await(
                     "statements shown here",
-                    () -> node.engine()
-                                    .ledger()
-                                    .witnesses()
-                                    .conformanceStatements()
+                    () -> ConformanceService.of(node.engine().ledger().witnesses()).conformanceStatements()
                                     .size()
                             >= 2);
         }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.chancery.ledger.attestation.CaseCertificateNote;
+import org.chancery.audit.attestation.CaseCertificateNote;
 
 /**
  * Formats a certificate's finding in the user's language, with public organisation names and model element names.

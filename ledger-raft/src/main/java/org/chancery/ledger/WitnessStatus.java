@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param at time of its last cosignature
  * @param splitViews number of times it saw the log sign two roots for one size; any is proof of misbehaviour
  * @param failure why the last cosigning attempt failed, with the remedy
- * @param checkerFailure why its conformance statement lags behind its cosignature; empty if it is current, catching up,
+ * @param checkerFailure why its attestation lags behind its cosignature; empty if it is current, catching up,
  *     or has no checker
  */
 public record WitnessStatus(

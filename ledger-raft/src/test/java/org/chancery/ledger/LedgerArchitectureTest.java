@@ -34,14 +34,17 @@ class LedgerArchitectureTest {
     @ArchTest
     static final ArchRule standaloneVerifierDependsOnlyOnJdk = classes()
             .that()
-            .resideInAnyPackage("org.chancery.audit..", "org.chancery.ledger.attestation..")
+            .resideInAPackage("org.chancery.audit..")
+            .and()
+            .resideOutsideOfPackage("org.chancery.audit.witness..")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "java..",
                     "javax.xml.stream..",
-                    "org.chancery.audit..",
-                    "org.chancery.ledger.attestation..",
+                    "org.chancery.audit",
+                    "org.chancery.audit.attestation..",
+                    "org.chancery.audit.conformance..",
                     "org.chancery.ledger.verify..",
                     "org.chancery.ledger");
 
@@ -54,12 +57,11 @@ class LedgerArchitectureTest {
             .resideInAPackage("org.chancery.audit..");
 
     @ArchTest
-    static final ArchRule onlyWitnessesAndAuditUseAttestations = noClasses()
+    static final ArchRule ledgerDeclaresNoProcessTypes = noClasses()
             .that()
-            .resideOutsideOfPackages("..ledger.attestation..", "..ledger.witness..", "org.chancery.audit..")
+            .resideInAPackage("org.chancery.ledger..")
             .should()
-            .dependOnClassesThat()
-            .resideInAPackage("org.chancery.ledger.attestation..");
+            .haveNameMatching(".*(Bpm|Case|Certification|Conformance|Finding|Model).*");
 
     @ArchTest
     static final ArchRule logDependsOnlyOnJdkAndCrypto = classes()

@@ -1,5 +1,9 @@
 package org.chancery.ledger;
 
+import org.chancery.audit.conformance.ConformanceService;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceStatement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -8,7 +12,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
-import org.chancery.ledger.attestation.ConformanceNote;
+import org.chancery.audit.attestation.ConformanceNote;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.node.LedgerNodeIT;
 import org.chancery.ledger.verify.CheckpointNote;
@@ -74,13 +78,13 @@ class WitnessServiceIT {
             append(ledger);
             ConformanceChecker strict =
                     (leaf, record) -> List.of(new ConformanceFinding.Deviation("case", leaf, "Task", "never lawful"));
-            ledger.witnesses().startChecking(() -> strict);
+            ConformanceService.of(ledger.witnesses()).startChecking(() -> strict);
             append(ledger);
-            LedgerRetries.await(() -> ledger.witnesses().conformanceStatements().stream()
+            LedgerRetries.await(() -> ConformanceService.of(ledger.witnesses()).conformanceStatements().stream()
                             .filter(statement -> statement.head().size() == 2)
                             .count()
                     == 2);
-            for (ConformanceStatement statement : ledger.witnesses().conformanceStatements()) {
+            for (ConformanceStatement statement : ConformanceService.of(ledger.witnesses()).conformanceStatements()) {
                 assertThat(statement.findings()).hasSize(2);
                 ConformanceNote note = ConformanceNote.parse(statement.note());
                 assertThat(note.isSignedBy(VerifierKey.parse(statement.verifierKey())))

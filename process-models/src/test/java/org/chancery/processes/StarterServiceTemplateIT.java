@@ -23,7 +23,7 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.ledger.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.processes.est.BusinessRegistrationBundle;

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
-import org.chancery.ledger.witness.WitnessCommand;
+import org.chancery.audit.witness.WitnessCommand;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -31,7 +31,7 @@ class ConsoleArchitectureTest {
             .resideInAPackage("org.chancery.console..")
             .should()
             .dependOnClassesThat(
-                    resideInAnyPackage("org.chancery.engine.*..", "org.chancery.ledger.*..", "org.chancery.processes..")
+                    resideInAnyPackage("org.chancery.engine.*..", "org.chancery.ledger.*..", "..audit.attestation..", "..audit.witness..", "org.chancery.processes..")
                             .and(resideOutsideOfPackage("org.chancery.ledger.proof")));
 
     @ArchTest

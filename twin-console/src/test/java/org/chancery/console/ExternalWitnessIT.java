@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.audit.conformance.ConformanceService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.chancery.audit.VerifyCommand;
 import org.chancery.cli.ChanceryCommand;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.Engine;
-import org.chancery.ledger.CertificationStatus;
+import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.ledger.witness.Witness;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -59,7 +60,7 @@ class ExternalWitnessIT {
     static void open() throws IOException {
         proxy = new ReservedPortProxy();
         try (Witness keys = Witness.open(court.resolve("witness"), NAME, List.of(), Clock.systemUTC())) {
-            conformanceKey = keys.conformanceKey().text();
+            conformanceKey = keys.attestationKey().text();
             Files.writeString(
                     data.resolve("witnesses.policy"),
                     "witness court " + keys.key().text() + " http://127.0.0.1:" + proxy.port() + "\nquorum none\n");
@@ -214,10 +215,7 @@ class ExternalWitnessIT {
     /** Acts as a third party: lists the statements, fetches one with its findings, and runs the verify command. */
     @Test
     void nodesOwnStatementsAreServedAndVerified() throws Exception {
-        await(() -> console.bean(Engine.class)
-                        .ledger()
-                        .witnesses()
-                        .conformanceStatements()
+        await(() -> ConformanceService.of(console.bean(Engine.class).ledger().witnesses()).conformanceStatements()
                         .size()
                 >= 2);
         String all = text("api/ledger/lawfulness");

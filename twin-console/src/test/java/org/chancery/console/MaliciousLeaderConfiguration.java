@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.audit.conformance.ConformanceService;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
@@ -32,7 +33,7 @@ final class MaliciousLeaderConfiguration {
     @Bean
     ShardedEngine engine(LedgerNode quorum, EngineConfig config) {
         ShardedEngine engine = ShardedEngine.start(config, withTampering(quorum.ledger()), quorum.subjectKeys());
-        quorum.ledger().witnesses().startChecking(engine::newConformanceChecker);
+        ConformanceService.of(quorum.ledger().witnesses()).startChecking(engine::newConformanceChecker);
         return engine;
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.audit.conformance.ConformanceService;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,10 +30,10 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.ledger.CertificationStatus;
-import org.chancery.ledger.ConformanceFinding;
-import org.chancery.ledger.attestation.CaseCertificateNote;
-import org.chancery.ledger.attestation.CertificationPolicy;
+import org.chancery.audit.conformance.CertificationStatus;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.attestation.CaseCertificateNote;
+import org.chancery.audit.attestation.CertificationPolicy;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -140,7 +141,7 @@ class MaliciousLeaderIT {
 
     /** Returns the deviation reasons of each witness that has issued a statement. */
     private static List<List<String>> reasons(String element) {
-        return engine.ledger().witnesses().conformanceStatements().stream()
+        return ConformanceService.of(engine.ledger().witnesses()).conformanceStatements().stream()
                 .map(statement -> statement.findings().stream()
                         .filter(ConformanceFinding.Deviation.class::isInstance)
                         .map(ConformanceFinding.Deviation.class::cast)

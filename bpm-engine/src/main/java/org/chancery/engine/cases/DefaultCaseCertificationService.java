@@ -1,5 +1,6 @@
 package org.chancery.engine.cases;
 
+import org.chancery.audit.conformance.ConformanceService;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,8 @@ import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.ledger.CertificationStatus;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.CertificationStatus;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
@@ -102,7 +103,7 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
                     .map(result -> new CaseFindingAssembler(result, new DeviationRepository(tx, caseNumber)).assemble())
                     .orElse(List.of());
             CertificationStatus status = checked.hasEnded()
-                    ? ledger.witnesses().certificationStatus(checked.pseudonym(), checked.lastLeaf())
+                    ? ConformanceService.of(ledger.witnesses()).certificationStatus(checked.pseudonym(), checked.lastLeaf())
                     : CertificationStatus.noPolicy();
             List<WitnessProgress> witnesses = checked.leaves().isEmpty()
                     ? List.of()
@@ -137,7 +138,7 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
                 .run(connection ->
                         withVisibleCase(connection, actor, caseNumber, (tx, checked) -> Optional.of(checked)))
                 .filter(CheckedCase::hasEnded)
-                .flatMap(checked -> ledger.witnesses().certificates(checked.pseudonym(), checked.lastLeaf()));
+                .flatMap(checked -> ConformanceService.of(ledger.witnesses()).certificates(checked.pseudonym(), checked.lastLeaf()));
     }
 
     @Override

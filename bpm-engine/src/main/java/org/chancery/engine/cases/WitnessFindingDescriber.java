@@ -14,7 +14,7 @@ import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.conformance.CheckerFindingFormatter;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.conformance.ModelRef;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.ledger.Ledger;
 
 /**

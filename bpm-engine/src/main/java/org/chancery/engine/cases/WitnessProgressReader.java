@@ -1,5 +1,6 @@
 package org.chancery.engine.cases;
 
+import org.chancery.audit.conformance.ConformanceService;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -8,8 +9,8 @@ import java.util.function.Predicate;
 import org.chancery.engine.WitnessProgress;
 import org.chancery.engine.WitnessProgress.CheckSummary;
 import org.chancery.engine.WitnessProgress.Cosigned;
-import org.chancery.ledger.ConformanceFinding;
-import org.chancery.ledger.ConformanceStatement;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
 
@@ -31,7 +32,7 @@ final class WitnessProgressReader {
     }
 
     List<WitnessProgress> read(WitnessService witnesses) {
-        List<ConformanceStatement> statements = witnesses.conformanceStatements();
+        List<ConformanceStatement> statements = ConformanceService.of(witnesses).conformanceStatements();
         return witnesses.status().stream()
                 .map(status -> toProgress(
                         status,

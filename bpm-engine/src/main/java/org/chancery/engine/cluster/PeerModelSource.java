@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.ClusterMessaging;
-import org.chancery.ledger.ConformanceCheckerFactory;
+import org.chancery.audit.conformance.ConformanceCheckerFactory;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Sha256;
 import org.slf4j.Logger;

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.ledger.CaseStatement;
-import org.chancery.ledger.CheckerStateStore;
-import org.chancery.ledger.ConformanceChecker;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.CaseStatement;
+import org.chancery.audit.conformance.CheckerStateStore;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
 

@@ -1,7 +1,7 @@
 package org.chancery.engine.conformance;
 
 import java.util.Optional;
-import org.chancery.ledger.CheckerStateStore;
+import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.ledger.LedgerException;
 
 /**

@@ -2,7 +2,7 @@ package org.chancery.engine.conformance;
 
 import java.util.Map;
 import java.util.TreeMap;
-import org.chancery.ledger.FindingFingerprint;
+import org.chancery.audit.conformance.FindingFingerprint;
 
 /**
  * A conformance finding at one point in a case.

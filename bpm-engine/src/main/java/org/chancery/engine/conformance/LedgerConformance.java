@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.ledger.CheckerStateStore;
+import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.ledger.LedgerException;
 
 /** Reads a log's records in order and checks every case for conformance. Uses only public parts. Not thread-safe. */

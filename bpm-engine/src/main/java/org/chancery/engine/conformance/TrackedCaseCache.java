@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.chancery.ledger.CheckerStateStore;
+import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.ledger.LedgerException;
 
 /**

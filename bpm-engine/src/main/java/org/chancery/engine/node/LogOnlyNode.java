@@ -1,5 +1,6 @@
 package org.chancery.engine.node;
 
+import org.chancery.audit.conformance.ConformanceService;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
@@ -57,7 +58,7 @@ public final class LogOnlyNode implements AutoCloseable {
     private void attachChecker(Ledger ledger) {
         PeerModelSource models = new PeerModelSource(
                 ledger.messaging().orElseThrow(), () -> ledger.status().head().size(), scheduler::isShutdown);
-        ledger.witnesses().startChecking(() -> new BpmnConformanceChecker(models::findByHash));
+        ConformanceService.of(ledger.witnesses()).startChecking(() -> new BpmnConformanceChecker(models::findByHash));
     }
 
     @Override

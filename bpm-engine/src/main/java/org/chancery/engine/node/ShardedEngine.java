@@ -1,5 +1,6 @@
 package org.chancery.engine.node;
 
+import org.chancery.audit.conformance.ConformanceService;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -21,7 +22,7 @@ import org.chancery.engine.routing.ShardRouter;
 import org.chancery.engine.shard.LocalShardReplicas;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardScopedSubjectKeyStore;
-import org.chancery.ledger.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -90,7 +91,7 @@ public final class ShardedEngine implements Engine {
 
     private static Engine attachChecker(Engine shard) {
         try {
-            shard.ledger().witnesses().startChecking(shard::newConformanceChecker);
+            ConformanceService.of(shard.ledger().witnesses()).startChecking(shard::newConformanceChecker);
             return shard;
         } catch (RuntimeException e) {
             shard.close();

@@ -2,7 +2,7 @@ package org.chancery.engine.routing;
 
 import java.util.Optional;
 import org.chancery.engine.CaseCertificationService;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceFinding;
 
 /** Looks up the description of a finding in every shard. */
 public interface CrossShardCaseCertificationService extends CaseCertificationService, CrossShardService {

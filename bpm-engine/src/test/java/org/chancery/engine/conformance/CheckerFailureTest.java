@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.chancery.engine.conformance.CaseConformance.Verdict;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.chancery.engine.conformance.CaseConformance.Verdict;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.junit.jupiter.api.AfterAll;

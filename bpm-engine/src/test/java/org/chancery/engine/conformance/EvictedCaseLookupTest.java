@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.ledger.CheckerStateStore;
+import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.Test;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** An HTTP client for untrusted servers, with a time and size limit on every response. */
-final class BoundedHttpClient {
+public final class BoundedHttpClient {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(20);
@@ -27,17 +27,17 @@ final class BoundedHttpClient {
             .build();
 
     /** @param body the complete body; an oversized response is an error */
-    record Response(int status, byte[] body) {}
+    public record Response(int status, byte[] body) {}
 
     /** The server sent an unusable response; other requests to it may still succeed. */
-    static final class BadResponseException extends IOException {
+    public static final class BadResponseException extends IOException {
 
         BadResponseException(String message) {
             super(message);
         }
     }
 
-    Response get(URI url, int maxBytes) throws IOException {
+    public Response get(URI url, int maxBytes) throws IOException {
         return send(HttpRequest.newBuilder(url).GET(), maxBytes);
     }
 
@@ -47,7 +47,7 @@ final class BoundedHttpClient {
      * @throws BadResponseException for another status, or an oversized or slow response
      * @throws IOException also if rate-limited
      */
-    Optional<byte[]> find(String url, int maxBytes) throws IOException {
+    public Optional<byte[]> find(String url, int maxBytes) throws IOException {
         Response reply = get(URI.create(url), maxBytes);
         if (reply.status() == NOT_FOUND) {
             return Optional.empty();

@@ -15,18 +15,18 @@ import org.chancery.ledger.verify.SignedNote;
  * Polls a remote log's latest checkpoint, builds the consistency proof from its tiles and submits both to the witness,
  * which applies the same rules as for a pushed checkpoint.
  */
-final class CheckpointPoller {
+public final class CheckpointPoller {
 
     private final TiledLogClient log;
     private final Witness witness;
 
-    CheckpointPoller(TiledLogClient log, Witness witness) {
+    public CheckpointPoller(TiledLogClient log, Witness witness) {
         this.log = log;
         this.witness = witness;
     }
 
     /** The result of one poll. */
-    sealed interface Result {
+    public sealed interface Result {
 
         /** The log has not changed. */
         record Unchanged(String origin, long size) implements Result {}
@@ -47,7 +47,7 @@ final class CheckpointPoller {
         record WriteFailed(String reason) implements Result {}
     }
 
-    Result poll() {
+    public Result poll() {
         try {
             SignedNote note = SignedNote.parse(log.checkpoint());
             CheckpointText served = CheckpointText.of(note);

@@ -32,7 +32,7 @@ public final class ClusterWitnessSetup {
 
     /**
      * Creates a new cluster's witnesses and identical policies for all nodes. A majority must cosign a checkpoint and
-     * certify a case, so that no node can do either alone.
+     * attest its entries, so that no node can do either alone.
      *
      * @param nodes data directories by node number, starting at 1
      */
@@ -43,12 +43,12 @@ public final class ClusterWitnessSetup {
             nodes.forEach((number, data) -> created.add(LocalWitnessSetup.open(data, number, log, clock)));
             String witnessPolicy = LocalWitnessSetup.policyText(
                     log, created.stream().map(Witness::key).toList(), String.valueOf(majority));
-            String certificationPolicy = CertificationPolicyFile.initialText(
-                    log.name(), created.stream().map(Witness::conformanceKey).toList(), majority);
+            String attestationPolicy = WitnessExtension.INSTALLED.initialPolicy(
+                    log.name(), created.stream().map(Witness::attestationKey).toList(), majority);
             nodes.values().forEach(data -> {
                 LocalWitnessSetup.writeAtomically(data.resolve(LocalWitnessSetup.WITNESS_POLICY), witnessPolicy);
                 LocalWitnessSetup.writeAtomically(
-                        data.resolve(LocalWitnessSetup.CERTIFICATION_POLICY), certificationPolicy);
+                        data.resolve(WitnessExtension.INSTALLED.policyFile()), attestationPolicy);
             });
         } finally {
             created.forEach(Witness::close);

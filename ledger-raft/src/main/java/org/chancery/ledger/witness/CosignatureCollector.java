@@ -1,9 +1,9 @@
 package org.chancery.ledger.witness;
 
+import org.chancery.ledger.TreeHead;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -12,18 +12,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.chancery.ledger.CertificationStatus;
 import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.ConformanceChecker;
-import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
-import org.chancery.ledger.attestation.CaseCertificateNote;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
@@ -34,13 +28,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Collects cosignatures for a log's checkpoints on a background thread. Each round sends the latest checkpoint to all
  * witnesses in parallel. Intermediate checkpoints are skipped, so a slow witness never builds up a queue.
+ *
+ * <p>A {@link WitnessExtension} overrides the protected methods to attest what has been cosigned.
  */
-public final class CosignatureCollector implements WitnessService, AutoCloseable {
+public class CosignatureCollector implements WitnessService, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CosignatureCollector.class);
 
     /** Minimum time between rounds, since each costs an fsync per witness. */
-    static final Duration MIN_INTERVAL = Duration.ofMillis(100);
+    public static final Duration MIN_INTERVAL = Duration.ofMillis(100);
 
     /** A witness that takes longer is left out of the round. */
     private static final Duration ROUND_TIMEOUT = Duration.ofSeconds(2);
@@ -52,16 +48,11 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
     private final Duration interval;
     private final List<WitnessClientState> clientStates;
     private final List<WitnessStatus> unavailable;
-    private final Optional<RemoteConformancePoller> remotePoller;
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final Thread thread;
     private Optional<Offer> offered = Optional.empty();
     private Optional<Offer> retryOffer = Optional.empty();
     private Optional<Checkpoint> cosigned = Optional.empty();
-    private Optional<LogView> source = Optional.empty();
-    private final Function<List<VerifierKey>, CertificationPolicyFile> policyFactory;
-    private Optional<ConformanceWorker> worker = Optional.empty();
-    private Optional<CertificationPolicyFile> policyFile = Optional.empty();
     private Optional<Checkpoint> highest = Optional.empty();
     private Predicate<Checkpoint> signedByCurrentKey = any -> true;
     private long awaitedSize;
@@ -71,52 +62,46 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
 
     /**
      * @param unavailable configured witnesses that are unavailable
-     * @param remotePoller polls the statements of remote witnesses
+     * @param interval time between rounds while no caller is waiting; at least {@link #MIN_INTERVAL}
      */
-    private CosignatureCollector(
-            String origin,
-            List<WitnessClient> clients,
-            List<WitnessStatus> unavailable,
-            Function<List<VerifierKey>, CertificationPolicyFile> policyFactory,
-            Optional<RemoteConformancePoller> remotePoller,
-            Duration interval) {
+    @SuppressWarnings("this-escape") // the thread does not run before start()
+    protected CosignatureCollector(
+            String origin, List<WitnessClient> clients, List<WitnessStatus> unavailable, Duration interval) {
         this.origin = origin;
         this.interval = interval;
-        this.policyFactory = policyFactory;
-        this.remotePoller = remotePoller;
         this.clientStates = clients.stream().map(WitnessClientState::new).toList();
         this.unavailable = unavailable;
         this.thread = Thread.ofPlatform().daemon().name("cosigning").unstarted(this::run);
     }
 
-    /**
-     * Creates and starts a collector.
-     *
-     * @param policyFactory opens the certification policy, given the local conformance keys
-     * @param remotePoller polls the statements of remote witnesses; closed with this collector
-     * @param interval time between rounds while no caller is waiting; at least {@link #MIN_INTERVAL}
-     */
-    static CosignatureCollector start(
-            String origin,
-            List<WitnessClient> clients,
-            List<WitnessStatus> unavailable,
-            Function<List<VerifierKey>, CertificationPolicyFile> policyFactory,
-            Optional<RemoteConformancePoller> remotePoller,
-            Duration interval) {
-        CosignatureCollector collector =
-                new CosignatureCollector(origin, clients, unavailable, policyFactory, remotePoller, interval);
-        if (!clients.isEmpty()) {
-            collector.thread.start();
+    /** Starts collecting and returns this collector. Call once. */
+    public final CosignatureCollector start() {
+        if (!clientStates.isEmpty()) {
+            thread.start();
         }
-        return collector;
+        return this;
     }
+
+    /** Called with this object's lock held, before a cosigned head becomes visible. Must not block. */
+    protected void onCosigned(TreeHead head, LogView log) {}
+
+    /** Returns why this witness's attestations lag behind its cosignatures. Called without the lock. */
+    protected Optional<CheckerFailure> checkerFailure(String witness) {
+        return Optional.empty();
+    }
+
+    /** Stops work on the local witnesses before they are closed. Called with this object's lock held. */
+    protected void stopLocalWork() {}
+
+    /** Stops requests to remote witnesses. Called after {@link #stopLocalWork}, without the lock. */
+    protected void stopRemoteWork() {}
 
     /**
      * Submits a newly signed checkpoint without blocking.
      *
      * @param log the log, at least as large as the checkpoint
      */
-    public synchronized void offer(Checkpoint checkpoint, LogView log) {
+    public final synchronized void offer(Checkpoint checkpoint, LogView log) {
         if (highest.map(previous -> supersedes(checkpoint, previous)).orElse(true)) {
             highest = Optional.of(checkpoint);
             offered = Optional.of(new Offer(checkpoint, log));
@@ -137,7 +122,7 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
     }
 
     /** Sets the log's current keys. Checkpoints cosigned under other keys are no longer published. */
-    public synchronized void setLogKeys(List<VerifierKey> log) {
+    public final synchronized void setLogKeys(List<VerifierKey> log) {
         clientStates.forEach(one -> one.client().local().ifPresent(witness -> witness.setLogKeys(log)));
         signedByCurrentKey = checkpoint -> isSigned(checkpoint, log);
         cosigned = cosigned.filter(signedByCurrentKey);
@@ -150,7 +135,7 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
     }
 
     @Override
-    public synchronized Optional<Checkpoint> awaitCosigned(long size, Duration timeout) {
+    public final synchronized Optional<Checkpoint> awaitCosigned(long size, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         if (timeout.isPositive() && size > awaitedSize) {
             awaitedSize = size;
@@ -168,17 +153,10 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
     }
 
     @Override
-    public List<WitnessStatus> status() {
-        Optional<ConformanceWorker> checkers = worker();
+    public final List<WitnessStatus> status() {
         Stream<WitnessStatus> queried = clientStates.stream()
-                .map(one -> one.status(
-                        origin, checkerFailure(checkers, one.client().key().name())));
+                .map(one -> one.status(origin, checkerFailure(one.client().key().name())));
         return Stream.concat(queried, unavailable.stream()).toList();
-    }
-
-    private Optional<CheckerFailure> checkerFailure(Optional<ConformanceWorker> checkers, String witness) {
-        return checkers.flatMap(known -> known.failureOrStall(witness))
-                .or(() -> remotePoller.flatMap(known -> known.failure(witness)));
     }
 
     private void run() {
@@ -264,84 +242,9 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
             scheduleRetry(offer); // it may be the next key, which is about to be set
             return;
         }
-        LogView log = offer.log();
         cosigned = Optional.of(checkpoint);
-        worker.ifPresent(checkers -> checkers.submit(checkpoint.head(), log));
-        remotePoller.ifPresent(checkers -> checkers.onCosigned(checkpoint.head(), log));
-        source = Optional.of(log);
+        onCosigned(checkpoint.head(), offer.log());
         notifyAll();
-    }
-
-    @Override
-    public synchronized void startChecking(Supplier<ConformanceChecker> checkers) {
-        if (worker.isPresent()) {
-            throw new IllegalStateException("conformance checking has already started");
-        }
-        List<ConformanceAttestor> attestors = clientStates.stream()
-                .flatMap(one -> one.client().local().stream())
-                .map(witness -> witness.createAttestor(origin, checkers))
-                .toList();
-        remotePoller.ifPresent(queried ->
-                attestors.forEach(attestor -> attestor.certificates().setListener(queried::onLocalCertificate)));
-        remotePoller.ifPresent(queried -> attestors.stream()
-                .findFirst()
-                .map(ConformanceAttestor::certificates)
-                .ifPresent(queried::backfillFrom));
-        policyFile = Optional.of(policyFactory.apply(
-                attestors.stream().map(ConformanceAttestor::verifierKey).toList()));
-        ConformanceWorker started = new ConformanceWorker(attestors);
-        worker = Optional.of(started);
-        cosigned.ifPresent(checkpoint -> started.submit(checkpoint.head(), source.orElseThrow()));
-    }
-
-    @Override
-    public List<ConformanceStatement> conformanceStatements() {
-        return Stream.concat(
-                        worker().stream().flatMap(checkers -> checkers.latestStatements().stream()),
-                        remotePoller.stream().flatMap(checkers -> checkers.latestStatements().stream()))
-                .toList();
-    }
-
-    @Override
-    public CertificationStatus certificationStatus(String caseName, long lastLeaf) {
-        Map<String, String> reasons =
-                remotePoller.map(queried -> queried.reasons(caseName)).orElse(Map.of());
-        return policyFile()
-                .map(known -> known.evaluate(
-                        caseName,
-                        lastLeaf,
-                        storedCertificates(caseName, lastLeaf),
-                        rejectedCertificates(caseName),
-                        reasons))
-                .orElseGet(CertificationStatus::noPolicy);
-    }
-
-    @Override
-    public Optional<String> certificates(String caseName, long lastLeaf) {
-        return policyFile()
-                .flatMap(known -> known.certificateFile(
-                        caseName, lastLeaf, storedCertificates(caseName, lastLeaf), rejectedCertificates(caseName)));
-    }
-
-    private List<CaseCertificateNote> rejectedCertificates(String caseName) {
-        return remotePoller
-                .map(checkers -> checkers.rejectedCertificates(caseName))
-                .orElse(List.of());
-    }
-
-    private List<CaseCertificateNote> storedCertificates(String caseName, long lastLeaf) {
-        return Stream.concat(
-                        worker().stream().flatMap(checkers -> checkers.certificates(caseName).stream()),
-                        remotePoller.stream().flatMap(checkers -> checkers.certificates(caseName, lastLeaf).stream()))
-                .toList();
-    }
-
-    private synchronized Optional<CertificationPolicyFile> policyFile() {
-        return policyFile;
-    }
-
-    private synchronized Optional<ConformanceWorker> worker() {
-        return worker;
     }
 
     /** @return false if interrupted */
@@ -357,7 +260,7 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
 
     /** Stops collecting and closes the local witnesses; the last cosigned checkpoint stays available. */
     @Override
-    public void close() {
+    public final void close() {
         stop();
         clientStates.forEach(one -> one.client().local().ifPresent(Witness::close));
     }
@@ -367,9 +270,9 @@ public final class CosignatureCollector implements WitnessService, AutoCloseable
         synchronized (this) {
             closed = true;
             notifyAll();
-            worker.ifPresent(ConformanceWorker::close);
+            stopLocalWork();
         }
-        remotePoller.ifPresent(RemoteConformancePoller::close);
+        stopRemoteWork();
         thread.interrupt();
         executor.shutdownNow();
         try {

@@ -15,7 +15,7 @@ import org.chancery.ledger.verify.WitnessKey;
  *
  * @param prefix its submission prefix
  */
-record HttpWitnessClient(BoundedHttpClient http, URI prefix, WitnessKey key) implements RemoteWitnessClient {
+public record HttpWitnessClient(BoundedHttpClient http, URI prefix, WitnessKey key) implements RemoteWitnessClient {
 
     private static final int MAX_RESPONSE_BYTES = 128 * 1024;
     private static final int OK = 200;

@@ -32,9 +32,6 @@ public final class LocalWitnessSetup {
     /** The witness policy for verifiers that trust this machine; a starting point for a custom one. */
     static final String WITNESS_POLICY = "witnesses.policy";
 
-    /** The policy that lists the keys trusted for case certificates and conformance statements. */
-    static final String CERTIFICATION_POLICY = "sealing.policy";
-
     private LocalWitnessSetup() {}
 
     /**
@@ -148,7 +145,7 @@ public final class LocalWitnessSetup {
                 .toString();
     }
 
-    static void writeAtomically(Path file, String text) {
+    public static void writeAtomically(Path file, String text) {
         try {
             // atomically, because an existing file is treated as the operator's and never rewritten
             new FileSystemDiskIo(file.getParent()).writeText(file, text);

@@ -13,7 +13,7 @@ import java.util.Optional;
  * Tracks the comparison status of each peer witness. A peer that cannot be compared never counts as agreeing, and the
  * start of the failure is recorded. Thread-safe.
  */
-final class PeerComparisonTracker {
+public final class PeerComparisonTracker {
 
     private final Map<URI, Status> peers = new LinkedHashMap<>();
 
@@ -22,21 +22,21 @@ final class PeerComparisonTracker {
      * @param lastCompared time of the last comparison; empty if none since this witness started
      * @param failingSince start of the current run of failures; empty if the last attempt succeeded
      */
-    record Status(
+    public record Status(
             URI peer,
             SplitViewDetector.Result result,
             Optional<Instant> lastCompared,
             Optional<Instant> failingSince) {}
 
     /** Registers peers that have not been compared yet. */
-    synchronized void register(List<URI> newPeers, Instant at) {
+    public synchronized void register(List<URI> newPeers, Instant at) {
         for (URI peer : newPeers) {
             record(new SplitViewDetector.Result.Unreadable(peer, "not queried yet"), at);
         }
     }
 
     /** Records an attempt and returns the new status. */
-    synchronized Status record(SplitViewDetector.Result result, Instant at) {
+    public synchronized Status record(SplitViewDetector.Result result, Instant at) {
         Instant now = at.truncatedTo(ChronoUnit.SECONDS);
         Optional<Status> previous = Optional.ofNullable(peers.get(result.peer()));
         Status status = result.isCompared()

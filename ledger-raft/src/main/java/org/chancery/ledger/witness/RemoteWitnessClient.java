@@ -3,8 +3,8 @@ package org.chancery.ledger.witness;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A client for a witness in another process, which also serves statements and certificates. */
-interface RemoteWitnessClient extends WitnessClient {
+/** A client for a witness in another process, which also serves its attestations. */
+public interface RemoteWitnessClient extends WitnessClient {
 
     /**
      * Reads a {@link WitnessResources} path; empty if it is not found.

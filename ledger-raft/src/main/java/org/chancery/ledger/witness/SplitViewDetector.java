@@ -18,7 +18,7 @@ import org.chancery.ledger.verify.SignedNote;
  * Compares a peer witness's cosigned checkpoint with this witness's. Neither alone can detect a log that serves each a
  * different history, but the log has signed both. The peer is not trusted: only the log's signature counts.
  */
-final class SplitViewDetector {
+public final class SplitViewDetector {
 
     private static final int MAX_CHECKPOINT_BYTES = 128 * 1024;
 
@@ -27,14 +27,14 @@ final class SplitViewDetector {
     private final URI peer;
 
     /** @param peer submission prefix of the other witness, C2SP tlog-witness */
-    SplitViewDetector(Witness witness, BoundedHttpClient http, URI peer) {
+    public SplitViewDetector(Witness witness, BoundedHttpClient http, URI peer) {
         this.witness = witness;
         this.http = http;
         this.peer = peer;
     }
 
     /** The result of a comparison. */
-    sealed interface Result {
+    public sealed interface Result {
 
         URI peer();
 
@@ -63,7 +63,7 @@ final class SplitViewDetector {
      * @param origin the log's name
      * @param log the log as served to this witness
      */
-    Result compare(String origin, TiledLogClient log) {
+    public Result compare(String origin, TiledLogClient log) {
         try {
             Optional<SignedNote> remote = fetchCheckpoint(origin);
             Optional<TreeHead> own = witness.cosignedHead(origin);

@@ -19,7 +19,7 @@ import org.chancery.ledger.log.TilePath;
  * An HTTP client for a C2SP tlog-tiles log. It verifies nothing, so callers must. Network errors in views are thrown as
  * {@link UncheckedIOException}.
  */
-final class TiledLogClient {
+public final class TiledLogClient {
 
     private static final int MAX_CHECKPOINT_BYTES = 128 * 1024;
     private static final int MAX_BUNDLE_BYTES = TileReader.WIDTH * (2 + 65_535);
@@ -31,7 +31,7 @@ final class TiledLogClient {
     private final String prefix;
 
     /** @param url the log's prefix, to which {@code /checkpoint} is appended */
-    TiledLogClient(BoundedHttpClient http, URI url) {
+    public TiledLogClient(BoundedHttpClient http, URI url) {
         this.http = http;
         this.prefix = url.toString().replaceAll("/+$", "");
     }
@@ -42,7 +42,7 @@ final class TiledLogClient {
     }
 
     /** Returns a view of the log at this size, which caches hash tiles. */
-    LogView viewAt(long size) {
+    public LogView viewAt(long size) {
         return new View(size);
     }
 

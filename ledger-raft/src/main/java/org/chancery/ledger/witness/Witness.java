@@ -8,16 +8,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.chancery.ledger.ConformanceChecker;
-import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.TreeHead;
-import org.chancery.ledger.attestation.CaseCertificateNote;
 import org.chancery.ledger.log.DirectoryLock;
 import org.chancery.ledger.log.DiskIo;
 import org.chancery.ledger.log.FileSigningKey;
@@ -37,16 +32,12 @@ import org.chancery.ledger.verify.WitnessKey;
  */
 public final class Witness implements AutoCloseable {
 
-    /** Role and name suffix of the key that signs conformance statements. */
-    static final String CONFORMANCE_ROLE = "lawfulness";
-
     private final Path directory;
     private final DiskIo disk;
-    private final Clock clock;
     private final WitnessSigner signer;
-    private final FileSigningKey conformanceKey;
+    private final FileSigningKey attestationKey;
     private final Map<String, WitnessedLog> logs = new ConcurrentSkipListMap<>();
-    private final Map<String, ConformanceAttestor> attestors = new ConcurrentHashMap<>();
+    private final WitnessExtension.Attestor attestor;
     private final PeerComparisonTracker comparisons = new PeerComparisonTracker();
     private final Map<String, PeerComparisonTracker> shardComparisons = new ConcurrentSkipListMap<>();
     private final DirectoryLock lock;
@@ -59,19 +50,18 @@ public final class Witness implements AutoCloseable {
         }
         this.directory = directory;
         this.disk = disk;
-        this.clock = clock;
         this.lock = lock;
         Path keys = directory.resolve("keys");
         this.signer = WitnessSigner.open(keys.resolve("witness.p12"), name, clock);
         Files.writeString(directory.resolve("witness.vkey"), key().text() + "\n");
-        this.conformanceKey = FileSigningKey.open(
-                keys.resolve(CONFORMANCE_ROLE + ".p12"), CONFORMANCE_ROLE, name + "/" + CONFORMANCE_ROLE);
-        Files.writeString(
-                directory.resolve(CONFORMANCE_ROLE + ".vkey"), conformanceKey().text() + "\n");
+        String role = WitnessExtension.INSTALLED.keyRole();
+        this.attestationKey = FileSigningKey.open(keys.resolve(role + ".p12"), role, name + "/" + role);
+        Files.writeString(directory.resolve(role + ".vkey"), attestationKey().text() + "\n");
         Map<String, List<VerifierKey>> byOrigin = logKeys.stream().collect(Collectors.groupingBy(VerifierKey::name));
         for (List<VerifierKey> log : byOrigin.values()) {
             openLog(log.getFirst().name(), log);
         }
+        this.attestor = WitnessExtension.INSTALLED.createAttestor(this, attestationKey, disk, clock);
     }
 
     /**
@@ -130,14 +120,15 @@ public final class Witness implements AutoCloseable {
         logs.put(origin, new WitnessedLog(origin, keys, signer, store));
     }
 
-    private Optional<String> findOrigin(String hash) {
+    /** Finds a followed log by the lower-case hex SHA-256 of its origin. */
+    public Optional<String> findOrigin(String hash) {
         return logs.keySet().stream()
                 .filter(origin -> originHash(origin).equals(hash))
                 .findFirst();
     }
 
     /** Returns the tree head of {@link #latestCheckpoint}. */
-    Optional<TreeHead> cosignedHead(String origin) {
+    public Optional<TreeHead> cosignedHead(String origin) {
         return latestCheckpoint(origin).map(any -> logs.get(origin).head());
     }
 
@@ -188,63 +179,17 @@ public final class Witness implements AutoCloseable {
         return findOrigin(hash).flatMap(this::latestCheckpoint);
     }
 
-    /** Returns the public key for its conformance statements and case certificates. */
-    public VerifierKey conformanceKey() {
-        return conformanceKey.verifierKey();
+    /** Returns the public key for what its {@link #attestor} signs. */
+    public VerifierKey attestationKey() {
+        return attestationKey.verifierKey();
     }
 
-    /**
-     * Creates the attestor for a log. It resumes from the saved checker state, or else starts at the first entry.
-     *
-     * @param checkers creates a checker for each full replay
-     */
-    public ConformanceAttestor createAttestor(String origin, Supplier<ConformanceChecker> checkers) {
-        ConformanceAttestor attestor = new ConformanceAttestor(
-                origin,
-                conformanceKey,
-                key().name(),
-                checkers,
-                statementStore(origin),
-                certificateDirectory(origin),
-                new CheckerSnapshotStore(logDirectory(origin).resolve("judge"), disk, conformanceKey, origin),
-                clock);
-        attestors.put(origin, attestor);
+    public WitnessExtension.Attestor attestor() {
         return attestor;
     }
 
-    private ConformanceStatementStore statementStore(String origin) {
-        return new ConformanceStatementStore(logDirectory(origin), disk);
-    }
-
-    private Path certificateDirectory(String origin) {
-        return logDirectory(origin).resolve("certificates");
-    }
-
-    /**
-     * Finds its certificate for a case.
-     *
-     * @param log lower-case hex SHA-256 of the log's origin
-     * @param caseHash the same hash of the case's pseudonym
-     */
-    Optional<CaseCertificateNote> certificateByHash(String log, String caseHash) {
-        return findOrigin(log)
-                .flatMap(origin -> new CaseCertificateStore(certificateDirectory(origin)).findByHash(caseHash))
-                .filter(stored -> stored.isSignedBy(conformanceKey()));
-    }
-
-    private Path logDirectory(String origin) {
+    public Path logDirectory(String origin) {
         return directory.resolve("logs").resolve(originHash(origin));
-    }
-
-    /** Returns its latest conformance statement for the log, if any. */
-    Optional<ConformanceStatement> latestStatement(String origin) {
-        ConformanceAttestor attestor = attestors.get(origin);
-        return attestor == null ? statementStore(origin).load(origin, conformanceKey()) : attestor.latestStatement();
-    }
-
-    /** As {@link #latestStatement}, by the lower-case hex SHA-256 of the origin. */
-    Optional<ConformanceStatement> latestStatementByHash(String hash) {
-        return findOrigin(hash).flatMap(this::latestStatement);
     }
 
     /** Returns how often it saw this log sign two roots for one size. */
@@ -254,26 +199,26 @@ public final class Witness implements AutoCloseable {
                 .orElse(0);
     }
 
-    Collection<WitnessedLog> logs() {
+    public Collection<WitnessedLog> logs() {
         return logs.values();
     }
 
     /** Returns the peer comparison status of the main log. */
-    PeerComparisonTracker comparisons() {
+    public PeerComparisonTracker comparisons() {
         return comparisons;
     }
 
     /** Returns the peer comparison status of a shard. */
-    PeerComparisonTracker comparisons(String shard) {
+    public PeerComparisonTracker comparisons(String shard) {
         return shardComparisons.computeIfAbsent(shard, first -> new PeerComparisonTracker());
     }
 
     /** The shards that it compares with peers. */
-    List<String> comparedShards() {
+    public List<String> comparedShards() {
         return List.copyOf(shardComparisons.keySet());
     }
 
-    static String originHash(String origin) {
+    public static String originHash(String origin) {
         return Sha256.hex(origin);
     }
 

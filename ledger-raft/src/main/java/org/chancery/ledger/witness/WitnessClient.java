@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.chancery.ledger.verify.WitnessKey;
 
 /** A log's client for a local or remote witness. */
-interface WitnessClient {
+public interface WitnessClient {
 
     WitnessKey key();
 

@@ -97,7 +97,7 @@ final class WitnessClientState {
         return Optional.empty();
     }
 
-    /** @param checkerFailure its conformance checker's failure, if known */
+    /** @param checkerFailure its checker's failure, if known */
     WitnessStatus status(String origin, Optional<CheckerFailure> checkerFailure) {
         int splitViews =
                 client.local().map(witness -> witness.splitViews(origin)).orElse(0);

@@ -15,9 +15,6 @@ import org.chancery.ledger.verify.VerifierKey;
 /** A node's witnesses. The main ledger and every shard use the same witnesses and policies. */
 public final class WitnessRegistry implements AutoCloseable {
 
-    /** Directory for the case certificates of remote witnesses. */
-    private static final String REMOTE_CERTIFICATES = "other-certificates";
-
     private final Path data;
     private final String origin;
     private final List<WitnessClient> clients;
@@ -77,26 +74,9 @@ public final class WitnessRegistry implements AutoCloseable {
 
     private CosignatureCollector start(
             Optional<String> shard, List<WitnessClient> available, List<WitnessStatus> missing) {
-        String log = shard.map(name -> SiblingLogs.of(origin, name)).orElse(origin);
-        Path policy = data.resolve(LocalWitnessSetup.CERTIFICATION_POLICY);
-        Path certificateDirectory = data.resolve(REMOTE_CERTIFICATES)
-                .resolve(shard.map("shards/"::concat).orElse(""));
-        List<RemoteWitnessClient> remote = available.stream()
-                .filter(RemoteWitnessClient.class::isInstance)
-                .map(RemoteWitnessClient.class::cast)
-                .toList();
         boolean all = complete && available.size() == clients.size();
-        return CosignatureCollector.start(
-                log,
-                available,
-                missing,
-                conformanceKeys -> CertificationPolicyFile.open(policy, origin, conformanceKeys, all)
-                        .forLog(log),
-                remote.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(new RemoteConformancePoller(
-                                log, remote, policy, certificateDirectory, RemoteConformancePoller.POLL_INTERVAL)),
-                interval);
+        var log = new WitnessExtension.LogSetup(data, origin, shard, available, missing, all, interval);
+        return WitnessExtension.INSTALLED.createCollector(log).start();
     }
 
     private List<VerifierKey> keysOf(String shard) {

@@ -17,10 +17,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves a witness over HTTP (C2SP tlog-witness): {@code POST /add-checkpoint}, and {@code GET} for
- * {@link WitnessResources}, {@code /witness.vkey}, {@code /lawfulness.vkey} and {@code /status}. It has no TLS; use a
+ * {@link WitnessResources}, {@code /witness.vkey}, the attestation key and {@code /status}. It has no TLS; use a
  * reverse proxy.
  */
-final class WitnessServer implements AutoCloseable {
+public final class WitnessServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WitnessServer.class);
 
@@ -31,7 +31,7 @@ final class WitnessServer implements AutoCloseable {
     private final Witness witness;
     private final HttpServer server;
 
-    /** Limits certificate requests, each of which reads the disk. A node makes up to 200 in 15 s. */
+    /** Limits requests for the attestor's expensive paths. A node makes up to 200 in 15 s. */
     private final WitnessRateLimiter perNetworkLimiter = new WitnessRateLimiter(400, 50, System::nanoTime);
 
     /** Limits clients that use many addresses. */
@@ -47,7 +47,7 @@ final class WitnessServer implements AutoCloseable {
     private record Reply(int status, String contentType, String body) {}
 
     /** @param address port 0 lets the system choose one */
-    static WitnessServer start(Witness witness, InetSocketAddress address) throws IOException {
+    public static WitnessServer start(Witness witness, InetSocketAddress address) throws IOException {
         WitnessServer instance = new WitnessServer(witness, HttpServer.create(address, 0));
         instance.server.setExecutor(instance.executor);
         instance.server.createContext("/", instance::handle);
@@ -55,7 +55,7 @@ final class WitnessServer implements AutoCloseable {
         return instance;
     }
 
-    int port() {
+    public int port() {
         return server.getAddress().getPort();
     }
 
@@ -79,7 +79,7 @@ final class WitnessServer implements AutoCloseable {
             if (path.equals("/add-checkpoint")) {
                 return post ? addCheckpoint(exchange) : text(405, "POST a request of C2SP tlog-witness here\n");
             }
-            if (WitnessResources.isCertificate(path)
+            if (witness.attestor().isRateLimited(path)
                     && !tryAcquire(exchange.getRemoteAddress().getAddress())) {
                 exchange.getResponseHeaders().set("Retry-After", "1");
                 return text(TOO_MANY_REQUESTS, "too many requests; retry in a second\n");
@@ -117,8 +117,10 @@ final class WitnessServer implements AutoCloseable {
     }
 
     private Optional<String> read(String path) {
+        if (path.equals("/" + WitnessExtension.INSTALLED.keyRole() + ".vkey")) {
+            return Optional.of(witness.attestationKey().text() + "\n");
+        }
         return switch (path) {
-            case "/lawfulness.vkey" -> Optional.of(witness.conformanceKey().text() + "\n");
             case "/witness.vkey" -> Optional.of(witness.key().text() + "\n");
             case "/status" -> Optional.of(status());
             default -> new WitnessResources(witness).read(path);

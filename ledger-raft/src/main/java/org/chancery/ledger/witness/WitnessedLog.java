@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * A witness's state for one log. Checking against the last checkpoint and replacing it is atomic; otherwise concurrent
  * requests could roll it back.
  */
-final class WitnessedLog {
+public final class WitnessedLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(WitnessedLog.class);
 
@@ -60,7 +60,7 @@ final class WitnessedLog {
     }
 
     /** Lists the directories of checkpoint pairs with the same size and different roots. */
-    List<Path> splitViews() {
+    public List<Path> splitViews() {
         return listEvidence(WitnessCheckpointStore.ForkType.SPLIT_VIEW);
     }
 

@@ -7,13 +7,10 @@
  * <pre>
  * keys/witness.p12, .password           its key, owner-only
  * witness.vkey                          the public key, for distribution
- * keys/lawfulness.p12, lawfulness.vkey  the same for its conformance statements
+ * keys/ROLE.p12, ROLE.vkey              the same for what its WitnessExtension attests
  * logs/SHA-256 of the origin/checkpoint the last cosigned checkpoint, with the cosignature
  * logs/…/split-view/SIZE-ROOT/          two checkpoints that the log signed for one size with different roots
  * logs/…/inconsistent/SIZE-ROOT/        two checkpoints that the log's own tiles do not prove consistent
- * logs/…/lawfulness, .findings          its last conformance statement and findings
- * logs/…/certificates/                  its certificates of ended cases
- * logs/…/judge/memory, records-N        the signed checker state; without it the log is replayed
  * </pre>
  *
  * <p>Never restore this directory from an older copy: the witness could then cosign a conflicting history. Create a new

@@ -20,25 +20,25 @@ import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 
 /** Serves a log store over HTTP, with a checkpoint that the test chooses. */
-final class FakeLogServer implements AutoCloseable {
+public final class FakeLogServer implements AutoCloseable {
 
     /** Pseudo status: closes the connection without a response. */
-    static final int DISCONNECT = 0;
+    public static final int DISCONNECT = 0;
 
-    final LogSigningKeys key;
+    public final LogSigningKeys key;
     private final LogStore store;
     private final String name;
     private final HttpServer server;
     private volatile Checkpoint published;
 
     /** Response bodies by path, which override the log's own resources. */
-    final Map<String, byte[]> overrides = new ConcurrentHashMap<>();
+    public final Map<String, byte[]> overrides = new ConcurrentHashMap<>();
 
     /** Response status overrides by path. */
-    final Map<String, Integer> statuses = new ConcurrentHashMap<>();
+    public final Map<String, Integer> statuses = new ConcurrentHashMap<>();
 
     /** All requested paths, in order. */
-    final List<String> requestedPaths = new CopyOnWriteArrayList<>();
+    public final List<String> requestedPaths = new CopyOnWriteArrayList<>();
 
     private FakeLogServer(LogSigningKeys key, LogStore store, String name, HttpServer server) {
         this.key = key;
@@ -48,7 +48,7 @@ final class FakeLogServer implements AutoCloseable {
         this.published = sign(store.head());
     }
 
-    static FakeLogServer start(Path directory, String origin) throws IOException {
+    public static FakeLogServer start(Path directory, String origin) throws IOException {
         return start(LogSigningKeys.open(directory.resolve("log.p12"), origin), directory.resolve("store"), "n");
     }
 
@@ -81,12 +81,12 @@ final class FakeLogServer implements AutoCloseable {
         return log;
     }
 
-    URI address() {
+    public URI address() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
     /** Appends entries up to this size and publishes the checkpoint. */
-    void growTo(int size) {
+    public void growTo(int size) {
         for (long i = store.head().size(); i < size; i++) {
             append(i, "{\"" + name + "\":" + i + "}");
         }
@@ -94,7 +94,7 @@ final class FakeLogServer implements AutoCloseable {
     }
 
     /** Appends one entry and publishes the checkpoint. */
-    void appendAndPublish(String record) {
+    public void appendAndPublish(String record) {
         append(store.head().size(), record);
         publish(sign(store.head()));
     }
@@ -103,19 +103,19 @@ final class FakeLogServer implements AutoCloseable {
         store.append(new UUID(index, index), 1, index, record.getBytes(StandardCharsets.UTF_8), new byte[0]);
     }
 
-    void publish(Checkpoint checkpoint) {
+    public void publish(Checkpoint checkpoint) {
         published = checkpoint;
     }
 
-    Checkpoint published() {
+    public Checkpoint published() {
         return published;
     }
 
-    Checkpoint sign(TreeHead head) {
+    public Checkpoint sign(TreeHead head) {
         return key.sign(head, Instant.parse("2026-11-24T01:02:03Z"));
     }
 
-    LogStore store() {
+    public LogStore store() {
         return store;
     }
 

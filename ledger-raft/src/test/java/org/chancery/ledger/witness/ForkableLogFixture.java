@@ -13,7 +13,7 @@ import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
 /** A log of numbered entries that can sign any of its sizes and can be forked. */
-final class ForkableLogFixture {
+public final class ForkableLogFixture {
 
     static final String ORIGIN = "log.example/main";
 
@@ -29,12 +29,12 @@ final class ForkableLogFixture {
         }
     }
 
-    static ForkableLogFixture create(Path directory, int size) {
+    public static ForkableLogFixture create(Path directory, int size) {
         return new ForkableLogFixture(LogSigningKeys.open(directory.resolve("log.p12"), ORIGIN), size, size);
     }
 
     /** Returns a different history under the same key. */
-    ForkableLogFixture fork() {
+    public ForkableLogFixture fork() {
         return forkAt(0);
     }
 
@@ -43,15 +43,15 @@ final class ForkableLogFixture {
         return new ForkableLogFixture(key, size, commonPrefix);
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
-    VerifierKey verifierKey() {
+    public VerifierKey verifierKey() {
         return key.verifierKey();
     }
 
-    TreeHead head(int size) {
+    public TreeHead head(int size) {
         return new TreeHead(size, tree.root(size));
     }
 

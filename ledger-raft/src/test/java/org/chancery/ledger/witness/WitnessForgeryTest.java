@@ -1,5 +1,6 @@
 package org.chancery.ledger.witness;
 
+import org.chancery.audit.witness.HttpModelSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;

@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -222,14 +221,7 @@ class WitnessServerTest {
 
     private CosignatureCollector createCollector(Duration interval) {
         HttpWitnessClient remote = new HttpWitnessClient(new BoundedHttpClient(), address(""), witness.key());
-        return CosignatureCollector.start(
-                ForkableLogFixture.ORIGIN,
-                List.of(remote),
-                List.of(),
-                keys -> CertificationPolicyFile.open(
-                        temp.resolve("sealing.policy"), ForkableLogFixture.ORIGIN, keys, true),
-                Optional.empty(),
-                interval);
+        return new CosignatureCollector(ForkableLogFixture.ORIGIN, List.of(remote), List.of(), interval).start();
     }
 
     /** Otherwise receipts would be issued under a key that may have been stolen. */

@@ -27,7 +27,7 @@ import org.chancery.features.city.twin.simulation.SimulatedCity;
 import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
 import org.chancery.features.city.twin.simulation.SimulatedCity.TripType;
 import org.chancery.features.city.twin.simulation.SyntheticCity;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
 

@@ -1,5 +1,6 @@
 package org.chancery.perf.faults;
 
+import org.chancery.audit.conformance.ConformanceService;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ public final class BenchNodeServer {
         String name = ledgerNode.ledger().messaging().orElseThrow().self().replace("voter", "engine");
         engine =
                 ShardedEngine.start(config.withNodeId(name), ledgerNode.ledger(), ledgerNode.subjectKeys(), failpoints);
-        ledgerNode.ledger().witnesses().startChecking(engine::newConformanceChecker);
+        ConformanceService.of(ledgerNode.ledger().witnesses()).startChecking(engine::newConformanceChecker);
     }
 
     /** Returns the ledger configuration of the node in this directory. */

@@ -1,5 +1,6 @@
 package org.chancery.perf.gate;
 
+import org.chancery.audit.witness.ConformanceWitness;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
@@ -15,14 +16,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.Engine;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.ledger.ConformanceChecker;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.verify.VerifierKey;
-import org.chancery.ledger.witness.ConformanceAttestor;
+import org.chancery.audit.witness.ConformanceAttestor;
 import org.chancery.ledger.witness.Witness;
 import org.chancery.perf.Timing;
 
@@ -136,7 +137,7 @@ public final class ConformanceCostBench {
         long start = cpuNanos();
         try (Witness witness = Witness.open(
                         directory.resolve("witness"), "bench.chancery/w", List.of(key), Clock.systemUTC());
-                ConformanceAttestor attestor = witness.createAttestor(
+                ConformanceAttestor attestor = ConformanceWitness.of(witness).createAttestor(
                         ORIGIN,
                         () -> EngineNode.newConformanceChecker(
                                 hash -> engine.models().findByHash(hash)))) {

@@ -1,5 +1,6 @@
 package org.chancery.perf.gate;
 
+import org.chancery.audit.conformance.ConformanceService;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ public record EngineVariant(String name, CaseService cases, UserTaskService task
     /** Creates a gated variant with a conformance checker for each witness. */
     static EngineVariant gated(String name, Path directory, Ledger ledger, SubjectKeyStore keys) {
         Engine engine = startEngine(directory, ledger, keys);
-        ledger.witnesses().startChecking(engine::newConformanceChecker);
+        ConformanceService.of(ledger.witnesses()).startChecking(engine::newConformanceChecker);
         return new EngineVariant(name, engine.cases(), engine.tasks(), engine::close);
     }
 

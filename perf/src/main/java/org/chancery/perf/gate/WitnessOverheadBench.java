@@ -1,5 +1,6 @@
 package org.chancery.perf.gate;
 
+import org.chancery.audit.conformance.ConformanceService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,7 +92,7 @@ public final class WitnessOverheadBench {
 
     /** Returns the number of records covered by every witness's conformance statement. */
     private static long checkedSize(Ledger ledger) {
-        List<Long> sizes = ledger.witnesses().conformanceStatements().stream()
+        List<Long> sizes = ConformanceService.of(ledger.witnesses()).conformanceStatements().stream()
                 .map(statement -> statement.head().size())
                 .toList();
         return sizes.size() < ledger.witnesses().status().size()

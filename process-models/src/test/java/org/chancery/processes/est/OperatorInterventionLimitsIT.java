@@ -17,7 +17,7 @@ import org.chancery.engine.ProcessAdminService.ExecutionState;
 import org.chancery.engine.ProcessAdminService.Modification;
 import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.fixtures.RetryingClient;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;

@@ -1,5 +1,6 @@
 package org.chancery.console.api;
 
+import org.chancery.audit.conformance.ConformanceService;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.ByteArrayOutputStream;
@@ -18,8 +19,8 @@ import org.chancery.console.shell.ShardUrls;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.ledger.ConformanceFinding;
-import org.chancery.ledger.ConformanceStatement;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.TiledLogResources;
 import org.springframework.http.CacheControl;
@@ -126,7 +127,7 @@ class PublicLogController {
                 .toList();
     }
 
-    /** Returns a statement by signing key id, in the format of {@code org.chancery.ledger.attestation.ConformanceNote}. */
+    /** Returns a statement by signing key id, in the format of {@code org.chancery.audit.attestation.ConformanceNote}. */
     @GetMapping("/lawfulness/{keyId:[0-9a-f]{8}}")
     ResponseEntity<String> statement(
             @PathVariable String keyId, @RequestParam(defaultValue = ShardRegistry.MAIN) String shard) {
@@ -144,7 +145,7 @@ class PublicLogController {
     }
 
     private Stream<ConformanceStatement> statements(String shard) {
-        return shards.engine(shard).ledger().witnesses().conformanceStatements().stream();
+        return ConformanceService.of(shards.engine(shard).ledger().witnesses()).conformanceStatements().stream();
     }
 
     private static ResponseEntity<String> textResponse(Stream<String> found) {

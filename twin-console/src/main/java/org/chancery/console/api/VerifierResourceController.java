@@ -1,5 +1,6 @@
 package org.chancery.console.api;
 
+import org.chancery.audit.conformance.ConformanceService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,9 +56,7 @@ class VerifierResourceController {
     @GetMapping("/judges.vkey")
     ResponseEntity<byte[]> judges() {
         StringBuilder keys = new StringBuilder();
-        engine.ledger()
-                .witnesses()
-                .conformanceStatements()
+        ConformanceService.of(engine.ledger().witnesses()).conformanceStatements()
                 .forEach(said -> keys.append(said.verifierKey()).append('\n'));
         return toResponse(keys.toString(), TEXT);
     }

@@ -14,7 +14,7 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseCertificationService;
-import org.chancery.ledger.CertificationStatus;
+import org.chancery.audit.conformance.CertificationStatus;
 
 /** Shows a case's certification: the signatures with their times, the findings and who recorded them. */
 class CertificationPanel extends Div {

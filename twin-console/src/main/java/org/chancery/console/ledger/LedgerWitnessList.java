@@ -1,5 +1,6 @@
 package org.chancery.console.ledger;
 
+import org.chancery.audit.conformance.ConformanceService;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Anchor;
@@ -17,8 +18,8 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ShardUrls;
 import org.chancery.ledger.CheckerFailure;
-import org.chancery.ledger.ConformanceFinding;
-import org.chancery.ledger.ConformanceStatement;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
 
@@ -38,7 +39,7 @@ class LedgerWitnessList extends Div {
         this.time = time;
         this.items = items;
         List<WitnessStatus> all = witnesses.status();
-        List<ConformanceStatement> statements = witnesses.conformanceStatements();
+        List<ConformanceStatement> statements = ConformanceService.of(witnesses).conformanceStatements();
         add(new H2(t("ledger.witnesses")));
         if (all.isEmpty()) {
             add(new Paragraph(t("ledger.witnesses.none")));

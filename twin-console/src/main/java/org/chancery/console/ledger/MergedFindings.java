@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.ledger.ConformanceFinding;
-import org.chancery.ledger.ConformanceStatement;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceStatement;
 
 /**
  * The findings of several witnesses, deduplicated and in log order. A witness that has not yet checked an entry does

@@ -1,5 +1,6 @@
 package org.chancery.console.observability;
 
+import org.chancery.audit.conformance.ConformanceService;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -11,8 +12,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.chancery.engine.Engine;
-import org.chancery.ledger.ConformanceFinding;
-import org.chancery.ledger.ConformanceStatement;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.WitnessStatus;
 import tools.jackson.databind.json.JsonMapper;
@@ -100,7 +101,7 @@ class WitnessMetrics implements MeterBinder {
 
     /** A witness signs its statements with a separate key named {@code WITNESS/lawfulness}. */
     private Stream<ConformanceStatement> statements(String witness) {
-        return ledger.witnesses().conformanceStatements().stream()
+        return ConformanceService.of(ledger.witnesses()).conformanceStatements().stream()
                 .filter(statement -> statement.witness().startsWith(witness + "/"));
     }
 

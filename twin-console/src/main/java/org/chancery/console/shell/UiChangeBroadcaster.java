@@ -1,5 +1,6 @@
 package org.chancery.console.shell;
 
+import org.chancery.audit.conformance.ConformanceService;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.UIDetachedException;
@@ -26,7 +27,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.ledger.ClusterMembership;
-import org.chancery.ledger.ConformanceStatement;
+import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.LedgerStatus.Peer;
 import org.chancery.ledger.LedgerStatus.Role;
 import org.chancery.ledger.TreeHead;
@@ -195,7 +196,7 @@ public final class UiChangeBroadcaster implements AutoCloseable, ApplicationList
                 engine.availability(),
                 engine.integrity().status().isConsistent(),
                 witnesses.status(),
-                witnesses.conformanceStatements().stream()
+                ConformanceService.of(witnesses).conformanceStatements().stream()
                         .map(ConformanceStatement::head)
                         .collect(Collectors.toSet()),
                 engine.ledger().status().peers().stream().collect(Collectors.toMap(Peer::id, Peer::role)),

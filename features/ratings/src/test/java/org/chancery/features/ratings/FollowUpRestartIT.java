@@ -13,7 +13,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.ProcessAdminService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.RetryingClient;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.processes.est.BusinessRegistrationBundle;
 import org.chancery.processes.est.BusinessRegistrationChecks;
 import org.chancery.processes.scenario.MovableClock;

@@ -1,5 +1,6 @@
 package org.chancery.ledger.raft.backup;
 
+import org.chancery.ledger.witness.WitnessExtension;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,7 +50,8 @@ final class BackupRestorer {
     private static final int BATCH_SIZE = 32;
 
     /** These files name witnesses whose keys are lost; a restored node has new ones. */
-    private static final Set<String> WITNESS_POLICY_FILES = Set.of("witnesses.policy", "sealing.policy");
+    private static final Set<String> WITNESS_POLICY_FILES =
+            Set.of("witnesses.policy", WitnessExtension.INSTALLED.policyFile());
 
     private static final String SAVED_SUFFIX = ".before-restore";
 

@@ -1,5 +1,6 @@
 package org.chancery.ledger.raft.group;
 
+import org.chancery.audit.conformance.ConformanceService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -7,9 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.chancery.ledger.CaseStatement;
-import org.chancery.ledger.ConformanceChecker;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.CaseStatement;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.SideLedgerService;
@@ -76,7 +77,7 @@ public record ShardLedgerFixture(String name) {
                 .index();
         VoterGroupFixture.await(
                 "its seal",
-                () -> shard.witnesses().certificationStatus(name, leaf).isCertified());
+                () -> ConformanceService.of(shard.witnesses()).certificationStatus(name, leaf).isCertified());
     }
 
     /** Waits until a receipt verifies with this main ledger key and the node's witness policy. */

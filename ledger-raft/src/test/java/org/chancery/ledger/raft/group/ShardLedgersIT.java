@@ -1,5 +1,6 @@
 package org.chancery.ledger.raft.group;
 
+import org.chancery.audit.conformance.ConformanceService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -54,7 +55,7 @@ class ShardLedgersIT {
             LedgerEntry added = EAST.creationEntry(main);
             VoterGroupFixture.retry(() -> main.append(added, main.writableTerm().orElse(0L)));
             Ledger east = EAST.awaitLedger(main);
-            east.witnesses().startChecking(ShardLedgerFixture::createChecker);
+            ConformanceService.of(east.witnesses()).startChecking(ShardLedgerFixture::createChecker);
             ShardLedgerFixture.appendCertifiedCase(east);
             ShardLedgerFixture.awaitWitnessed(east, group.verifierKey(), temp.resolve("data"));
             term = east.leaf(0).term();
@@ -93,7 +94,7 @@ class ShardLedgersIT {
             assertEveryNodeWritesSubjectKeys();
             nodes.running()
                     .keySet()
-                    .forEach(node -> shard(EAST, node).witnesses().startChecking(ShardLedgerFixture::createChecker));
+                    .forEach(node -> ConformanceService.of(shard(EAST, node).witnesses()).startChecking(ShardLedgerFixture::createChecker));
             ShardLedgerFixture.appendCertifiedCase(shard(EAST, "voter-2"));
             assertFollowerBackupIsComplete();
             assertIdleShardIsSignedWithNewKey();

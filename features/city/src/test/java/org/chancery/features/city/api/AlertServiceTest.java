@@ -34,7 +34,7 @@ import org.chancery.features.city.api.AlertService.Alert;
 import org.chancery.features.city.api.AlertService.Breach;
 import org.chancery.features.city.api.AlertService.HistoryEntry;
 import org.chancery.features.city.api.AlertService.State;
-import org.chancery.ledger.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.ledger.Sha256;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

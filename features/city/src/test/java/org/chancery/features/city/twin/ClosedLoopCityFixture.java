@@ -27,8 +27,8 @@ import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.models.CityServiceBundles;
 import org.chancery.features.city.twin.node.TwinNode;
 import org.chancery.features.city.twin.simulation.SimulatedCity;
-import org.chancery.ledger.ConformanceChecker;
-import org.chancery.ledger.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.rules.TestCalendar;
 
 /**

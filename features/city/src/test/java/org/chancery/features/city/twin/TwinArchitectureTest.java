@@ -21,7 +21,7 @@ class TwinArchitectureTest {
                             "org.chancery",
                             "org.chancery.console..",
                             "org.chancery.engine.*..",
-                            "org.chancery.ledger.*..",
+                            "org.chancery.ledger.*..", "..audit.attestation..", "..audit.witness..",
                             "org.chancery.processes..",
                             "..city",
                             "..city.console..",

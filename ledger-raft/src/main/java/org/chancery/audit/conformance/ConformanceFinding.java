@@ -1,0 +1,47 @@
+package org.chancery.audit.conformance;
+
+/** The result of checking one transition, or an entry as a whole, for conformance. */
+public sealed interface ConformanceFinding {
+
+    /** The transition is consistent with the model and the preceding log. */
+    record Conformant() implements ConformanceFinding {}
+
+    /**
+     * A deviation from the model. The log continues, but the case cannot be certified.
+     *
+     * @param caseId the case's pseudonym, as in the record
+     * @param leaf index of the entry
+     * @param element id of the model element; empty if none applies
+     * @param reason one line in English for technical readers; no personal data
+     */
+    record Deviation(String caseId, long leaf, String element, String reason) implements ConformanceFinding {}
+
+    /**
+     * An earlier deviation has been formally recorded: one authorised person gave a reason and another confirmed it. It
+     * remains listed but no longer blocks certification.
+     *
+     * @param caseId the case's pseudonym
+     * @param leaf index of the entry that records it
+     * @param of index of the deviating entry
+     * @param element as in the deviation
+     * @param reason as in the deviation
+     */
+    record Recorded(String caseId, long leaf, long of, String element, String reason) implements ConformanceFinding {
+
+        /** Returns whether this finding records the given deviation. */
+        public boolean covers(Deviation deviation) {
+            return deviation.caseId().equals(caseId)
+                    && deviation.leaf() == of
+                    && deviation.element().equals(element)
+                    && deviation.reason().equals(reason);
+        }
+    }
+
+    /**
+     * The entry could not be checked. It must never be treated as conformant.
+     *
+     * @param leaf index of the entry
+     * @param reason one line in English; no personal data
+     */
+    record Unchecked(long leaf, String reason) implements ConformanceFinding {}
+}

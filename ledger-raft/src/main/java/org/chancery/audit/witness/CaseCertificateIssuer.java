@@ -1,0 +1,96 @@
+package org.chancery.audit.witness;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.chancery.audit.conformance.CaseStatement;
+import org.chancery.ledger.LedgerException;
+import org.chancery.audit.attestation.CaseCertificateNote;
+import org.chancery.ledger.log.FileSigningKey;
+import org.chancery.ledger.verify.MalformedTextException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Signs and stores one witness's case certificates. A newer certificate replaces the previous one, but an unchanged
+ * statement is not signed again, so it keeps its original time. Lost certificates are reissued on a full replay.
+ */
+final class CaseCertificateIssuer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CaseCertificateIssuer.class);
+
+    private final CaseCertificateStore store;
+    private final FileSigningKey key;
+    private final Clock clock;
+    private final Deque<CaseStatement> pending = new ArrayDeque<>();
+    private volatile Consumer<CaseCertificateNote> listener = certificate -> {};
+
+    CaseCertificateIssuer(Path directory, FileSigningKey key, Clock clock) {
+        this.store = new CaseCertificateStore(directory);
+        this.key = key;
+        this.clock = clock;
+    }
+
+    /** Sets the listener for every certificate that is issued or reconfirmed from now on. */
+    void setListener(Consumer<CaseCertificateNote> newListener) {
+        listener = newListener;
+    }
+
+    /** @throws LedgerException.Unavailable if a certificate cannot be stored; it is retried on the next call */
+    void sign(List<CaseStatement> statements) {
+        pending.addAll(statements);
+        while (!pending.isEmpty()) {
+            try {
+                listener.accept(issue(pending.getFirst()));
+                pending.removeFirst();
+            } catch (IOException e) {
+                throw new LedgerException.Unavailable("Cannot store a case certificate in " + store, e);
+            } catch (MalformedTextException e) {
+                LOG.error("The checker's statement about a case is malformed; the case stays uncertified", e);
+                pending.removeFirst(); // a crafted record must not block the witness
+            }
+        }
+    }
+
+    /** Returns whether all submitted statements are signed and stored. */
+    boolean isDrained() {
+        return pending.isEmpty();
+    }
+
+    private CaseCertificateNote issue(CaseStatement statement) throws IOException, MalformedTextException {
+        Optional<CaseCertificateNote> stored =
+                find(statement.caseName()).filter(one -> one.hasSameFacts(statement.json()));
+        if (stored.isPresent()) {
+            return stored.get();
+        }
+        String text = CaseCertificateNote.text(clock.instant().truncatedTo(ChronoUnit.MILLIS), statement.json());
+        // parse it first, so that an unreadable certificate is never stored
+        CaseCertificateNote certificate =
+                CaseCertificateNote.parse(key.signNote(text).render());
+        store.save(certificate);
+        return certificate;
+    }
+
+    /** Finds a case's latest certificate; empty if it is unreadable or signed by another key. */
+    Optional<CaseCertificateNote> find(String caseName) {
+        return store.find(caseName).filter(stored -> stored.isSignedBy(key.verifierKey()));
+    }
+
+    /** Lists the case hashes in this bucket that the other store lacks. */
+    List<String> missingFrom(int bucket, CaseCertificateStore others) {
+        return store.listHashes(bucket).stream()
+                .filter(hash -> !others.contains(hash))
+                .toList();
+    }
+
+    /** As {@link #find}, by the hash of the case's name. */
+    Optional<CaseCertificateNote> findByHash(String hash) {
+        return store.findByHash(hash).filter(stored -> stored.isSignedBy(key.verifierKey()));
+    }
+}

@@ -1,0 +1,310 @@
+package org.chancery.audit.witness;
+
+import org.chancery.ledger.witness.RemoteWitnessClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.audit.conformance.CertificationStatus;
+import org.chancery.audit.conformance.ConformanceStatement;
+import org.chancery.audit.attestation.CaseCertificateNote;
+import org.chancery.ledger.verify.VerifierKey;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fetches and stores one remote witness's case certificates. It requests those of ended cases that it lacks, including
+ * from before the last restart, and of cases that a user views, once the witness's statement covers the case. Each
+ * polling round is limited in count and time; viewed cases come first, then those never requested. Missing or rejected
+ * certificates are retried with exponential backoff, without blocking other cases.
+ *
+ * <p>Accepted certificates are persisted, so a case stays certified while the witness is offline. Later rejected ones
+ * are persisted too, because they retract the accepted one. Stored certificates are trusted only after signature
+ * verification. Thread-safe, but {@link #poll} must be called by one thread.
+ */
+final class RemoteCertificateCache {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteCertificateCache.class);
+
+    /** Cases beyond this limit are fetched only when viewed. */
+    private static final int MAX_PENDING = 20_000;
+
+    private static final int REQUESTS_PER_ROUND = 200;
+
+    /** If nothing is missing, all buckets are scanned within minutes. */
+    private static final int BUCKETS_PER_ROUND = 8;
+
+    private static final Duration ROUND_TIMEOUT = Duration.ofSeconds(10);
+
+    /** An hour at the polling interval of {@link RemoteConformancePoller}. */
+    private static final long MAX_BACKOFF_ROUNDS = 240;
+
+    /** Rounds during which viewing a case again triggers no new request. */
+    private static final long FRESH_ROUNDS = 4;
+
+    private final RemoteWitnessClient witness;
+    private final RemoteCertificateFetcher fetcher;
+    private final CaseCertificateStore accepted;
+    private final CaseCertificateStore rejected;
+    private final Map<String, PendingFetch> pending = new BoundedMap<>();
+    private final Map<String, Long> fetchedInRound = new BoundedMap<>();
+    private final Map<String, String> rejectionReasons = new BoundedMap<>();
+    private final Deque<String> backlog = new ArrayDeque<>();
+    private Optional<CaseCertificateIssuer> local = Optional.empty();
+    private int nextBucket;
+    private long round;
+
+    /** A map that retains only its newest entries. */
+    private static final class BoundedMap<T> extends LinkedHashMap<String, T> {
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, T> eldest) {
+            return size() > MAX_PENDING;
+        }
+    }
+
+    /**
+     * @param last index of the case's last entry, as known locally
+     * @param viewed whether a user is viewing the case
+     * @param attempts number of failed attempts
+     * @param dueRound the first round in which to request it
+     */
+    private record PendingFetch(
+            String caseName,
+            long last,
+            Optional<RemoteCertificateFetcher.CaseRange> localRange,
+            boolean viewed,
+            int attempts,
+            long dueRound) {
+
+        /** Lower is sooner. */
+        int priority() {
+            return viewed ? 0 : attempts == 0 ? 1 : 2;
+        }
+
+        /** Moves the case to the end of the queue without backoff, after a failure unrelated to it. */
+        PendingFetch requeued(long round) {
+            return new PendingFetch(caseName, last, localRange, false, Math.max(attempts, 1), round + 1);
+        }
+
+        PendingFetch withBackoff(long round) {
+            long pause = Math.min(1L << Math.min(attempts, Integer.SIZE - 2), MAX_BACKOFF_ROUNDS);
+            return new PendingFetch(caseName, last, localRange, viewed, attempts + 1, round + pause);
+        }
+    }
+
+    /** @param accepted the store for this witness's accepted certificates */
+    RemoteCertificateCache(String origin, RemoteWitnessClient witness, CaseCertificateStore accepted) {
+        this.witness = witness;
+        this.fetcher = new RemoteCertificateFetcher(origin, witness);
+        this.accepted = accepted;
+        this.rejected = accepted.rejectedStore();
+    }
+
+    /** Queues a request for a case that a local witness has certified. */
+    synchronized void onLocalCertificate(CaseCertificateNote local) {
+        boolean viewed = Optional.ofNullable(pending.get(local.caseName()))
+                .filter(PendingFetch::viewed)
+                .isPresent();
+        enqueue(local.caseName(), local.last(), Optional.of(RemoteCertificateFetcher.CaseRange.of(local)), viewed);
+    }
+
+    /** Also requests, a few per round, the cases certified locally before the last restart. */
+    synchronized void backfillFrom(CaseCertificateIssuer certificates) {
+        local = Optional.of(certificates);
+    }
+
+    private synchronized void backfill() {
+        if (local.isEmpty() || pending.size() > REQUESTS_PER_ROUND) {
+            return; // already queued cases come first
+        }
+        for (int left = BUCKETS_PER_ROUND;
+                left > 0 && backlog.isEmpty() && nextBucket < CaseCertificateStore.BUCKETS;
+                left--) {
+            backlog.addAll(local.get().missingFrom(nextBucket++, accepted));
+        }
+        for (int left = REQUESTS_PER_ROUND; left > 0 && !backlog.isEmpty(); left--) {
+            local.get().findByHash(backlog.removeFirst()).ifPresent(this::onLocalCertificate);
+        }
+    }
+
+    /** Queues a case that a user is viewing, since its certificate may be outdated or missing. */
+    synchronized void onCaseViewed(String caseName, long last) {
+        PendingFetch known = pending.get(caseName);
+        boolean fresh = Optional.ofNullable(fetchedInRound.get(caseName))
+                .filter(at -> round < at + FRESH_ROUNDS)
+                .isPresent();
+        if (known == null ? !fresh : known.last < last || !known.viewed && known.attempts == 0) {
+            enqueue(caseName, last, Optional.ofNullable(known).flatMap(PendingFetch::localRange), true);
+        }
+    }
+
+    private void enqueue(
+            String caseName, long last, Optional<RemoteCertificateFetcher.CaseRange> local, boolean viewed) {
+        pending.put(caseName, new PendingFetch(caseName, last, local, viewed, 0, 0));
+    }
+
+    /** Finds a case's stored certificate. The caller's policy decides whether its signer is trusted. */
+    Optional<CaseCertificateNote> find(String caseName) {
+        return accepted.find(caseName);
+    }
+
+    /** Finds a case's last rejected certificate, by any signer; it may be older than {@link #find}. */
+    Optional<CaseCertificateNote> findRejected(String caseName) {
+        return rejected.find(caseName);
+    }
+
+    /** Returns why the last response for a case was rejected. */
+    synchronized Optional<String> rejectionReason(String caseName) {
+        return Optional.ofNullable(rejectionReasons.get(caseName));
+    }
+
+    /**
+     * Runs one polling round.
+     *
+     * @param keys the witness's trusted keys
+     * @param statement its latest conformance statement
+     * @throws RemoteWitnessException if it is unreachable or rate-limited; the rest is requested in the next round
+     */
+    void poll(List<VerifierKey> keys, ConformanceStatement statement, PublishedLog published)
+            throws RemoteWitnessException {
+        backfill();
+        long deadline = System.nanoTime() + ROUND_TIMEOUT.toNanos();
+        int requests = 0;
+        for (PendingFetch one : nextDue(statement.head().size())) {
+            if (System.nanoTime() > deadline || requests == REQUESTS_PER_ROUND) {
+                return;
+            }
+            Optional<CaseCertificateNote> known =
+                    accepted.find(one.caseName).filter(stored -> keys.stream().anyMatch(stored::isSignedBy));
+            if (!one.viewed
+                    && one.attempts == 0
+                    && known.filter(stored -> isSufficient(stored, one) && !isRetracted(stored, keys))
+                            .isPresent()) {
+                dequeue(one);
+                continue;
+            }
+            requests++;
+            try {
+                fetch(one, known, keys, statement, published);
+            } catch (IOException e) {
+                requeue(one);
+                throw new RemoteWitnessException("its case certificates cannot be fetched: " + e.getMessage());
+            }
+        }
+    }
+
+    /** An unchecked verdict is not final, since the case may have been checked by now. */
+    private static boolean isSufficient(CaseCertificateNote certificate, PendingFetch one) {
+        return certificate.head().size() > one.last
+                && certificate.last() >= one.last
+                && certificate.verdict() != CertificationStatus.Verdict.NOT_JUDGED;
+    }
+
+    private boolean isRetracted(CaseCertificateNote stored, List<VerifierKey> keys) {
+        return rejected.find(stored.caseName())
+                .filter(one -> one.at().isAfter(stored.at()) && keys.stream().anyMatch(one::isSignedBy))
+                .isPresent();
+    }
+
+    private synchronized void dequeue(PendingFetch one) {
+        pending.remove(one.caseName, one);
+    }
+
+    /** Requeues the case, so that the next round starts with another. */
+    private synchronized void requeue(PendingFetch one) {
+        if (pending.remove(one.caseName, one)) {
+            pending.put(one.caseName, one.requeued(round));
+        }
+    }
+
+    /** Starts a round and returns the due cases whose last entry the witness has checked. */
+    private synchronized List<PendingFetch> nextDue(long checkedSize) {
+        round++;
+        return pending.values().stream()
+                .filter(one -> one.dueRound <= round && one.last < checkedSize)
+                .sorted(Comparator.comparingInt(PendingFetch::priority))
+                .toList();
+    }
+
+    private void fetch(
+            PendingFetch one,
+            Optional<CaseCertificateNote> known,
+            List<VerifierKey> keys,
+            ConformanceStatement statement,
+            PublishedLog published)
+            throws IOException {
+        try {
+            Optional<CaseCertificateNote> response =
+                    fetcher.fetch(one.caseName, one.last, keys, known, one.localRange, statement, published);
+            if (response.isPresent() && !text(response).equals(text(known))) {
+                store(response.get());
+            }
+            complete(one, response, Optional.empty());
+        } catch (RemoteWitnessException e) {
+            LOG.warn("{} on case {}: {}", witness.key().name(), one.caseName, e.getMessage());
+            if (e instanceof RemoteWitnessException.RejectedCertificateException signed) {
+                storeRejected(signed.certificate(), keys);
+            }
+            complete(one, Optional.empty(), Optional.of(e.getMessage()));
+        } catch (RuntimeException e) { // one case must not block the others
+            LOG.error("{} on case {} could not be checked", witness.key().name(), one.caseName, e);
+            complete(one, Optional.empty(), Optional.of("its response could not be checked: " + e.getMessage()));
+        }
+    }
+
+    /** Stores a certificate, reporting a full disk as a local problem rather than the witness's. */
+    private void store(CaseCertificateNote certificate) throws RemoteWitnessException {
+        try {
+            accepted.save(certificate);
+        } catch (IOException e) {
+            throw new RemoteWitnessException(
+                    "its certificate cannot be stored locally in " + accepted + ": " + e.getMessage());
+        }
+    }
+
+    /** If a rejected certificate cannot be stored, deletes the one it retracts, so that it is fetched again. */
+    private void storeRejected(CaseCertificateNote certificate, List<VerifierKey> keys) throws IOException {
+        if (isRetracted(certificate, keys)) {
+            return; // superseded by a newer rejected certificate
+        }
+        try {
+            rejected.save(certificate);
+        } catch (IOException e) {
+            LOG.error(
+                    "Cannot store the certificate of {} for case {}",
+                    witness.key().name(),
+                    certificate.caseName(),
+                    e);
+            accepted.delete(certificate.caseName());
+        }
+    }
+
+    private static Optional<String> text(Optional<CaseCertificateNote> certificate) {
+        return certificate.map(one -> one.note().render());
+    }
+
+    private synchronized void complete(
+            PendingFetch one, Optional<CaseCertificateNote> response, Optional<String> rejection) {
+        rejectionReasons.remove(one.caseName);
+        rejection.ifPresent(reason -> rejectionReasons.put(one.caseName, reason));
+        boolean settled = response.filter(certificate -> certificate.head().size() > one.last)
+                .filter(certificate -> certificate.verdict()
+                        != CertificationStatus.Verdict.NOT_JUDGED) // the model may become available later
+                .isPresent();
+        boolean same = one.equals(pending.get(one.caseName)); // the request may have been replaced meanwhile
+        if (same) {
+            pending.remove(one.caseName);
+        }
+        if (settled) {
+            fetchedInRound.put(one.caseName, round);
+        } else if (same) {
+            pending.put(one.caseName, one.withBackoff(round));
+        }
+    }
+}
