@@ -95,9 +95,9 @@ public final class BulkTaskOperation {
         if (from.equals(to)) {
             unchanged++;
         } else if (heldByOther && !canOverride) {
-            rejected.add(new Rejection(task, new AlreadyDone("task.held", Map.of("by", from))));
+            rejected.add(new Rejection(task, new AlreadyDone("task.already-assigned", Map.of("by", from))));
         } else if (action == Action.REASSIGN && from.isEmpty() && !canOverride) {
-            rejected.add(new Rejection(task, new NotPermitted("task.delegate-unheld", Map.of())));
+            rejected.add(new Rejection(task, new NotPermitted("task.delegate-not-assignee", Map.of())));
         } else {
             unvalidated.add(new PlannedMove(task, new Move(task.id(), from, to)));
         }

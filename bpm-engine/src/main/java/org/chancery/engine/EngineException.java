@@ -187,7 +187,7 @@ public abstract sealed class EngineException extends RuntimeException {
 
         /** An automated step failed. The exception and its location are only logged. */
         public static Failed ofServiceTask(Throwable cause) {
-            return new Failed(cause, "work-failed");
+            return new Failed(cause, "service-task-failed");
         }
 
         /** The command's changes exceed the maximum size of a ledger record. Retrying cannot succeed. */

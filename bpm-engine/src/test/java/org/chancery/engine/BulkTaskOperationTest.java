@@ -182,7 +182,7 @@ class BulkTaskOperationTest {
 
         BulkTaskOperation bulk = dryRun(AMR_LI, Action.CLAIM, "", "23", tasks.get(5));
         assertThat(List.of(bulk.total(), bulk.remaining(), bulk.unchanged())).containsExactly(5, 3, 1);
-        assertThat(rejectionCodes(bulk)).containsExactly("task.held");
+        assertThat(rejectionCodes(bulk)).containsExactly("task.already-assigned");
         assertThat(assignees("23")).containsExactly("p-wang", "p-li", "", "", "", "");
 
         engine.tasks().claim(CHIEF, tasks.get(2));
@@ -215,7 +215,7 @@ class BulkTaskOperationTest {
         assertThat(node.ledger.head().size()).isEqualTo(head);
         assertThat(List.of(bulk.total(), bulk.remaining(), bulk.unchanged()))
                 .containsExactly(count, count - own - 1, 1);
-        assertThat(rejectionCodes(bulk)).hasSize(own).containsOnly("task.colleague-unfit");
+        assertThat(rejectionCodes(bulk)).hasSize(own).containsOnly("task.assignee-ineligible");
 
         timed("reassigned", () -> run(bulk));
         assertThat(List.of(bulk.done(), bulk.rejected().size())).containsExactly(count - own - 1, own);
@@ -262,7 +262,7 @@ class BulkTaskOperationTest {
                     new BulkTaskOperation.Request(Action.REASSIGN, "p-wang", ALL, true, Set.of());
             BulkTaskOperation bulk = BulkTaskOperation.dryRun(alone.inboxes(), CHIEF, request);
             assertThat(bulk.remaining()).isOne();
-            assertThat(rejectionCodes(bulk)).containsExactly("task.colleague-unfit");
+            assertThat(rejectionCodes(bulk)).containsExactly("task.assignee-ineligible");
         }
     }
 
@@ -278,7 +278,7 @@ class BulkTaskOperationTest {
         engine.organisation().delegate(AMR_WANG, tasks.get(2), "p-li");
         engine.tasks().complete(AMR_WANG, tasks.get(3), Map.of());
         BulkTaskOperation undone = run(bulk.undo());
-        assertThat(rejectionCodes(undone)).containsExactly("task.held", "task.done");
+        assertThat(rejectionCodes(undone)).containsExactly("task.already-assigned", "task.done");
         assertThat(assignees("24")).containsExactly("p-li", "", "p-li");
     }
 
@@ -288,8 +288,8 @@ class BulkTaskOperationTest {
         engine.tasks().claim(AMR_LI, tasks.get(0));
 
         assertThat(rejectionCodes(dryRun(CHIEF, Action.REASSIGN, "p-zhao", "25")))
-                .containsExactly("task.colleague-unfit", "task.colleague-unfit");
-        assertThat(rejectionCodes(dryRun(AMR_WANG, Action.RELEASE, "", "25"))).containsExactly("task.held");
+                .containsExactly("task.assignee-ineligible", "task.assignee-ineligible");
+        assertThat(rejectionCodes(dryRun(AMR_WANG, Action.RELEASE, "", "25"))).containsExactly("task.already-assigned");
         for (Move forged : List.of(
                 new Move(tasks.get(0), "p-li", ""),
                 new Move(tasks.get(0), "p-li", "p-wang"),
@@ -301,7 +301,7 @@ class BulkTaskOperationTest {
         assertThat(assignees("25")).containsExactly("p-li", "");
 
         BulkTaskOperation passed = run(dryRun(AMR_LI, Action.REASSIGN, "p-wang", "25"));
-        assertThat(rejectionCodes(passed)).containsExactly("task.delegate-unheld");
+        assertThat(rejectionCodes(passed)).containsExactly("task.delegate-not-assignee");
         assertThat(rejectionCodes(run(passed.undo()))).containsExactly("task.assign-others");
         assertThat(assignees("25")).containsExactly("p-wang", "");
     }

@@ -244,7 +244,7 @@ class CaseCertificationServiceTest {
         assertRejected(
                 "deviation.no-auditor", () -> engine.certifications().confirm(ADMIN, number, location, proposal));
         Actor both = new Actor(ADMIN.personId(), "it", Set.of(Role.ADMINISTRATOR, Role.AUDITOR), Set.of());
-        assertRejected("deviation.own-act", () -> engine.certifications().confirm(both, number, location, proposal));
+        assertRejected("deviation.own-action", () -> engine.certifications().confirm(both, number, location, proposal));
         engine.certifications().confirm(AUDITOR, number, location, proposal);
         assertRejected(
                 "deviation.recorded", () -> engine.certifications().confirm(AUDITOR, number, location, proposal));
@@ -284,36 +284,36 @@ class CaseCertificationServiceTest {
     void reasonMustNotContainPersonalData() {
         FindingRef location = unrecordedFindings().getFirst().ref();
         CaseCertificationService certifications = engine.certifications();
-        assertInvalidReason("deviation.ground-length", () -> certifications.propose(ADMIN, number, location, "太短"));
+        assertInvalidReason("deviation.reason-length", () -> certifications.propose(ADMIN, number, location, "太短"));
         assertInvalidReason(
-                "deviation.ground-length", () -> certifications.propose(ADMIN, number, location, "长".repeat(301)));
+                "deviation.reason-length", () -> certifications.propose(ADMIN, number, location, "长".repeat(301)));
         assertInvalidReason(
-                "deviation.ground-length",
+                "deviation.reason-length",
                 () -> certifications.propose(ADMIN, number, location, REASON + "\n" + REASON));
         assertInvalidReason(
-                "deviation.ground-length", () -> certifications.propose(ADMIN, number, location, REASON + "{of}"));
+                "deviation.reason-length", () -> certifications.propose(ADMIN, number, location, REASON + "{of}"));
         assertInvalidReason(
-                "deviation.ground-number",
+                "deviation.reason-number",
                 () -> certifications.propose(ADMIN, number, location, REASON + " 138 0000 0000"));
         assertInvalidReason(
-                "deviation.ground-number", () -> certifications.propose(ADMIN, number, location, REASON + number));
+                "deviation.reason-number", () -> certifications.propose(ADMIN, number, location, REASON + number));
         assertInvalidReason(
-                "deviation.ground-number",
+                "deviation.reason-number",
                 () -> certifications.propose(ADMIN, number, location, REASON + "１３８００００００００"));
         assertInvalidReason(
-                "deviation.ground-number",
+                "deviation.reason-number",
                 () -> certifications.propose(ADMIN, number, location, REASON + "139.1234.5678"));
         assertInvalidReason(
-                "deviation.ground-personal",
+                "deviation.reason-personal",
                 () -> certifications.propose(ADMIN, number, location, REASON + "，阿 依·古\u3000丽到场"));
         assertInvalidReason(
-                "deviation.ground-personal", () -> certifications.propose(ADMIN, number, location, REASON + "，阿依古丽到场"));
+                "deviation.reason-personal", () -> certifications.propose(ADMIN, number, location, REASON + "，阿依古丽到场"));
         assertInvalidReason(
-                "deviation.ground-personal", () -> certifications.propose(ADMIN, number, location, REASON + "（天山乳业）"));
+                "deviation.reason-personal", () -> certifications.propose(ADMIN, number, location, REASON + "（天山乳业）"));
         certifications.propose(ADMIN, number, location, "“引号”与反斜杠 \\ 也在其中，逐字记录。");
         certifications.propose(ADMIN, number, location, REASON);
         assertInvalidReason(
-                "deviation.ground-given", () -> certifications.propose(AUDITOR, number, location, " " + REASON + " "));
+                "deviation.duplicate-reason", () -> certifications.propose(AUDITOR, number, location, " " + REASON + " "));
         checkNewLeaves();
         assertThat(unrecordedFindings().getFirst().proposals())
                 .extracting(CaseCertificationService.Proposal::reason)

@@ -48,14 +48,14 @@ abstract class CommentChecks extends AbstractCaseDocumentChecks {
                 .doesNotContain("\"case\"", "地址", AMR_WANG.personId());
         assertThat(publicRecord(before + 1)).contains("internal-status").doesNotContain("\"case\"", "SITE_VISIT");
         assertRejected("not-found", () -> engine.cases().receipt(applicant, number, before));
-        assertRejected("paper.staff-only", () -> documentService.comment(applicant, number, "hello", List.of()));
+        assertRejected("document.staff-only", () -> documentService.comment(applicant, number, "hello", List.of()));
         assertRejected(
-                "paper.staff-only", () -> documentService.setInternalStatus(applicant, number, InternalStatus.NONE));
+                "document.staff-only", () -> documentService.setInternalStatus(applicant, number, InternalStatus.NONE));
         assertRejected(
-                "paper.mention-outsider", () -> documentService.comment(AMR_LI, number, "hello", List.of(applicant)));
+                "document.mention-outsider", () -> documentService.comment(AMR_LI, number, "hello", List.of(applicant)));
         assertRejected(
-                "paper.mention-outsider", () -> documentService.comment(AMR_LI, number, "hello", List.of(TAX_ZHAO)));
-        assertRejected("paper.comment-length", () -> documentService.comment(AMR_LI, number, " ", List.of()));
+                "document.mention-outsider", () -> documentService.comment(AMR_LI, number, "hello", List.of(TAX_ZHAO)));
+        assertRejected("document.comment-length", () -> documentService.comment(AMR_LI, number, " ", List.of()));
         assertThat(ledgerSize()).isEqualTo(before + 2);
     }
 
@@ -82,7 +82,7 @@ abstract class CommentChecks extends AbstractCaseDocumentChecks {
                 .extracting(Mention::caseNumber)
                 .containsExactly(number);
 
-        assertRejected("paper.own-only", () -> documentService.withdrawComment(AMR_WANG, number, id));
+        assertRejected("document.author-only", () -> documentService.withdrawComment(AMR_WANG, number, id));
         documentService.withdrawComment(AMR_LI, number, id);
         assertThat(documentService.mentions(colleague)).isEmpty();
         assertThat(internalNotes(AMR_WANG).comments())
@@ -96,11 +96,11 @@ abstract class CommentChecks extends AbstractCaseDocumentChecks {
         for (int written = 0; written < DocumentService.MAX_COMMENTS; written++) {
             documentService.comment(commenter, number, "再看", List.of());
         }
-        assertRejected("paper.too-many-comments", () -> documentService.comment(commenter, number, "再看", List.of()));
+        assertRejected("document.too-many-comments", () -> documentService.comment(commenter, number, "再看", List.of()));
         documentService.comment(AMR_LI, number, "同事不受影响", List.of());
 
         submit();
-        assertRejected("paper.too-often", () -> {
+        assertRejected("document.rate-limited", () -> {
             for (int turn = 0; turn < QUOTA.commentsPerHour() / 2; turn++) {
                 documentService.setInternalStatus(commenter, number, InternalStatus.values()[1 + turn % 2]);
             }

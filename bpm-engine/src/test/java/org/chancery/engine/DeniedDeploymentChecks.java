@@ -33,14 +33,14 @@ abstract class DeniedDeploymentChecks extends AbstractReleaseChecks {
         Instant start = clock.instant();
 
         for (int again = 0; again < 3; again++) {
-            assertRejected("enactment.two-persons", () -> engine.models().deploy(ADMIN, "alone", files.resources()));
+            assertRejected("release.approval-required", () -> engine.models().deploy(ADMIN, "alone", files.resources()));
             assertRejected(
                     "model.deploy-not-permitted", () -> engine.models().deploy(AMR_LI, "alone", files.resources()));
             assertRejected(
                     "workbench.analysts-only",
                     () -> releaseDriver.drafts().create(AMR_LI, "alone", "Mine", files.texts()));
             assertRejected("workbench.analysts-only", () -> releases.propose(AMR_LI, IMMEDIATELY, evidence));
-            assertRejected("enactment.same-person", () -> releases.approve(ANALYST, id));
+            assertRejected("release.same-person", () -> releases.approve(ANALYST, id));
         }
 
         assertThat(releases.periods("alone")).isEmpty();

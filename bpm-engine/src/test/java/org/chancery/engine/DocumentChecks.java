@@ -36,7 +36,7 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
         byte[] large = pdf("large", MAX_DOCUMENT_BYTES);
         String id = documentService.attach(applicant, number, "C:\\scans\\lease.exe", large);
         documentService.attach(AMR_LI, number, "copy.PDF", large);
-        assertRejected("paper.attached-already", () -> documentService.attach(applicant, number, "again.pdf", large));
+        assertRejected("document.attached-already", () -> documentService.attach(applicant, number, "again.pdf", large));
         assertThat(countRows("CH_CONTENT", "CASE_NUMBER_", number)).as("parts").isEqualTo(2);
 
         fixture.restartWithoutDatabase();
@@ -60,16 +60,16 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
     void rejectedUploadLeavesNoRecord() {
         long before = ledgerSize();
         assertRejected(
-                "paper.too-large",
+                "document.too-large",
                 () -> documentService.attach(applicant, number, "a.pdf", pdf("", MAX_DOCUMENT_BYTES + 1)));
         assertRejected(
-                "paper.wrong-type", () -> documentService.attach(applicant, number, "a.pdf", "<html>".getBytes()));
+                "document.wrong-type", () -> documentService.attach(applicant, number, "a.pdf", "<html>".getBytes()));
         assertRejected(
-                "paper.wrong-type",
+                "document.wrong-type",
                 () -> documentService.attach(applicant, number, "a.jpg", new byte[] {-1, -40, -1, 0}));
-        assertRejected("paper.infected", () -> documentService.attach(applicant, number, "a.pdf", pdf("worm", 50)));
-        assertRejected("paper.not-scanned", () -> documentService.attach(applicant, number, "a.pdf", pdf("hangs", 50)));
-        assertRejected("paper.staff-only", () -> documentService.attach(AUDITOR, number, "a.pdf", PDF));
+        assertRejected("document.infected", () -> documentService.attach(applicant, number, "a.pdf", pdf("worm", 50)));
+        assertRejected("document.not-scanned", () -> documentService.attach(applicant, number, "a.pdf", pdf("hangs", 50)));
+        assertRejected("document.staff-only", () -> documentService.attach(AUDITOR, number, "a.pdf", PDF));
         assertRejected("not-found", () -> documentService.attach(TAX_ZHAO, number, "a.pdf", PDF));
         assertRejected("not-found", () -> documentService.documentSet(OTHER_APPLICANT, number));
         assertThat(ledgerSize()).isEqualTo(before);
@@ -82,7 +82,7 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
         assertThat(race(
                         () -> documentService.attach(AMR_LI, number, "3.pdf", PDF),
                         () -> documentService.attach(AMR_WANG, number, "3.pdf", PDF)))
-                .containsExactlyInAnyOrder("done", "paper.too-many-of-office");
+                .containsExactlyInAnyOrder("done", "document.too-many-of-office");
     }
 
     @Test
@@ -91,7 +91,7 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
             documentService.withdrawDocument(
                     applicant, number, documentService.attach(applicant, number, "a.pdf", PDF));
         }
-        assertRejected("paper.too-many", () -> documentService.attach(applicant, number, "a.pdf", PDF));
+        assertRejected("document.too-many", () -> documentService.attach(applicant, number, "a.pdf", PDF));
         for (int slot = 0; slot < 3; slot++) {
             documentService.attach(AMR_LI, number, "a.pdf", pdf("visit " + slot, 50));
         }
@@ -111,14 +111,14 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
         assertThat(race(
                         () -> documentService.attach(applicant, second, "2.pdf", pdf("2", MAX_DOCUMENT_BYTES)),
                         () -> documentService.attach(applicant, number, "3.pdf", pdf("3", MAX_DOCUMENT_BYTES))))
-                .containsExactlyInAnyOrder("done", "paper.no-room");
+                .containsExactlyInAnyOrder("done", "document.quota-exceeded");
 
         assertThat(ledgerSize()).as("two parts and one act").isEqualTo(before + 3);
         documentService.attach(AMR_LI, number, "visit.pdf", pdf("visit", 500));
         documentService.attach(applicant, number, "rest.pdf", pdf("rest", 100));
         Runnable oneMore = () -> documentService.attach(applicant, number, "a.pdf", new byte[1]);
-        fixture.runWithClockOffset(Duration.ofDays(364), () -> assertRejected("paper.no-room", oneMore));
-        fixture.runWithClockOffset(Duration.ofDays(366), () -> assertRejected("paper.wrong-type", oneMore));
+        fixture.runWithClockOffset(Duration.ofDays(364), () -> assertRejected("document.quota-exceeded", oneMore));
+        fixture.runWithClockOffset(Duration.ofDays(366), () -> assertRejected("document.wrong-type", oneMore));
     }
 
     @Test
@@ -136,7 +136,7 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
                 .as("its form does not show the application")
                 .isEmpty();
 
-        assertRejected("paper.own-only", () -> documentService.withdrawDocument(AMR_WANG, number, found));
+        assertRejected("document.author-only", () -> documentService.withdrawDocument(AMR_WANG, number, found));
         documentService.withdrawDocument(AMR_LI, number, found);
         assertThat(readableDocuments(applicant)).containsExactly(submitted);
         assertThat(engine.cases().auditTrail(applicant, number))
@@ -145,8 +145,8 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
 
         engine.tasks().complete(TAX_ZHAO, task(TAX_ZHAO), Map.of("quota", 1));
         assertRejected(
-                "paper.case-ended", () -> documentService.attach(applicant, number, "late.pdf", pdf("late", 50)));
-        assertRejected("paper.case-ended", () -> documentService.withdrawDocument(applicant, number, submitted));
+                "document.case-ended", () -> documentService.attach(applicant, number, "late.pdf", pdf("late", 50)));
+        assertRejected("document.case-ended", () -> documentService.withdrawDocument(applicant, number, submitted));
     }
 
     @Test
@@ -195,7 +195,7 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
                 visible.add(document.id());
             } else {
                 assertThat(document.name() + document.salt()).isEmpty();
-                assertRejected("paper.not-shown", () -> documentService.content(reader, number, document.id()));
+                assertRejected("document.not-shown", () -> documentService.content(reader, number, document.id()));
             }
         }
         return visible;

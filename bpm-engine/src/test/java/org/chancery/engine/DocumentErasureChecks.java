@@ -55,7 +55,7 @@ abstract class DocumentErasureChecks extends AbstractCaseDocumentChecks {
         assertThat(documents()).containsExactlyInAnyOrder("lease.pdf", "other.pdf");
         assertThat(comments()).containsExactlyInAnyOrder("地址已核实", "李云杉已到场");
         assertThat(documentService.content(AMR_LI, number, lease).bytes()).isEqualTo(PDF);
-        assertRejected("paper.not-shown", () -> documentService.content(applicant, number, card));
+        assertRejected("document.not-shown", () -> documentService.content(applicant, number, card));
         assertThat(preview)
                 .filteredOn(AffectedDocument::becomesUnreadable)
                 .extracting(AffectedDocument::kind, AffectedDocument::by)
@@ -67,7 +67,7 @@ abstract class DocumentErasureChecks extends AbstractCaseDocumentChecks {
                         tuple(AffectedDocument.Kind.COMMENT, AMR_WANG.personId()));
         assertThat(preview).hasSize(9);
         assertRejected(
-                "paper.unknown-party",
+                "document.unknown-party",
                 () -> documentService.commentAbout(AMR_LI, number, "又", List.of(), Set.of("holders[1]")));
 
         assertThat(engine.erasures().affectedDocuments(OFFICER, number, applicant.personId()))
@@ -166,7 +166,7 @@ abstract class DocumentErasureChecks extends AbstractCaseDocumentChecks {
         assertThat(documentService.documentSet(applicant, number).documents())
                 .extracting(Document::state, Document::name)
                 .containsExactly(tuple(State.ERASED, ""));
-        assertRejected("paper.not-shown", () -> documentService.content(applicant, number, document));
+        assertRejected("document.not-shown", () -> documentService.content(applicant, number, document));
         documentService.comment(AMR_LI, number, "继续办理", List.of());
         assertThat(internalNotes(AMR_LI).comments())
                 .extracting(Comment::state, Comment::text)

@@ -209,7 +209,7 @@ class ErasureServiceTest {
                 new Actor(applicant.personId(), "privacy", Set.of(Role.DATA_OFFICER, Role.APPLICANT), Set.of());
         assertRejected("erasure.own-case", () -> engine.erasures().confirm(officerAsApplicant, id));
         assertRejected("erasure.own-case", () -> engine.erasures().decline(officerAsApplicant, id));
-        assertRejected("erasure.asked-already", () -> requestErasure(number, "citizen"));
+        assertRejected("erasure.already-requested", () -> requestErasure(number, "citizen"));
         assertThat(states(number)).doesNotContainValue(Field.State.ERASED);
         assertThat(engine.erasures().list(OTHER_APPLICANT)).isEmpty();
 
@@ -233,7 +233,7 @@ class ErasureServiceTest {
                     assertThat(rejection.details()).containsEntry("cases", number);
                 });
         assertRejected(
-                "erasure.retention-runs",
+                "erasure.retention-active",
                 () -> engine.erasures().request(OFFICER, number, citizen, LegalBasis.RETENTION_ENDED, true));
         String id = engine.erasures().request(OFFICER, number, citizen, LegalBasis.COURT_ORDER, true);
         Erasure done = engine.erasures().confirm(SECOND_OFFICER, id);
@@ -256,7 +256,7 @@ class ErasureServiceTest {
                 "erasure.held",
                 () -> engine.erasures().request(OFFICER, number, citizen, LegalBasis.PERSON_REQUEST, false));
         assertRejected(
-                "erasure.retention-runs",
+                "erasure.retention-active",
                 () -> engine.erasures().request(OFFICER, number, citizen, LegalBasis.RETENTION_ENDED, true));
         deploy(LicenceBundles.withPersonsRetainedFor(0));
         String over = createClosedCase("b");

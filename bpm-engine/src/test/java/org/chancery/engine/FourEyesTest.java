@@ -104,10 +104,10 @@ class FourEyesTest {
     @Test
     void approvalCannotBeAssignedToTheReviewer() {
         String task = fixture.task(createCaseCheckedBy(AMR_LI), "approve");
-        fixture.assertRejected("task.colleague-barred", () -> fixture.organisation.assign(CHIEF, task, "p-li"));
-        fixture.assertRejected("task.colleague-barred", () -> fixture.organisation.assign(ADMIN, task, "p-li"));
+        fixture.assertRejected("task.assignee-four-eyes", () -> fixture.organisation.assign(CHIEF, task, "p-li"));
+        fixture.assertRejected("task.assignee-four-eyes", () -> fixture.organisation.assign(ADMIN, task, "p-li"));
         fixture.tasks.claim(AMR_WANG, task);
-        fixture.assertRejected("task.colleague-barred", () -> fixture.organisation.delegate(AMR_WANG, task, "p-li"));
+        fixture.assertRejected("task.assignee-four-eyes", () -> fixture.organisation.delegate(AMR_WANG, task, "p-li"));
         assertThat(fixture.organisation.eligibleAssignees(AMR_WANG, task)).containsExactly("p-almighty", "p-chief");
     }
 
@@ -116,7 +116,7 @@ class FourEyesTest {
         String task = fixture.task(createCaseCheckedBy(SUPERUSER), "approve");
         fixture.assertRejected("task.four-eyes", () -> fixture.tasks.complete(SUPERUSER, task, Map.of()));
         fixture.assertRejected(
-                "task.colleague-barred", () -> fixture.organisation.assign(SUPERUSER, task, "p-almighty"));
+                "task.assignee-four-eyes", () -> fixture.organisation.assign(SUPERUSER, task, "p-almighty"));
     }
 
     @Test
@@ -126,10 +126,10 @@ class FourEyesTest {
         fixture.assertRejected(
                 "task.four-eyes", () -> ActorContext.runAs(AMR_LI, () -> taskService.claim(task, "p-li")));
         fixture.assertRejected(
-                "task.colleague-barred", () -> ActorContext.runAs(ADMIN, () -> taskService.setAssignee(task, "p-li")));
+                "task.assignee-four-eyes", () -> ActorContext.runAs(ADMIN, () -> taskService.setAssignee(task, "p-li")));
         taskService.setAssignee(task, "p-li"); // without an actor
         fixture.assertRejected("task.four-eyes", () -> ActorContext.runAs(AMR_LI, () -> taskService.complete(task)));
-        fixture.assertRejected("task.nobody-acts", () -> taskService.complete(task));
+        fixture.assertRejected("task.no-actor", () -> taskService.complete(task));
     }
 
     @Test
@@ -143,7 +143,7 @@ class FourEyesTest {
                         inboxes(),
                         AMR_LI,
                         new BulkTaskOperation.Request(BulkTaskOperation.Action.CLAIM, "", all, false, both)),
-                "task.colleague-barred",
+                "task.assignee-four-eyes",
                 BulkTaskOperation.dryRun(
                         inboxes(),
                         CHIEF,
@@ -216,9 +216,9 @@ class FourEyesTest {
     void substituteCannotApproveOnBehalfOfTheReviewer() {
         String number = createCaseCheckedBy(AMR_LI);
         addSubstitute(COUNTER, AMR_LI);
-        fixture.assertRejected("task.four-eyes-deputy", () -> fixture.complete(COUNTER, number, "approve"));
+        fixture.assertRejected("task.four-eyes-substitute", () -> fixture.complete(COUNTER, number, "approve"));
         fixture.assertRejected(
-                "task.four-eyes-deputy", () -> fixture.tasks.claim(COUNTER, fixture.task(number, "approve")));
+                "task.four-eyes-substitute", () -> fixture.tasks.claim(COUNTER, fixture.task(number, "approve")));
     }
 
     @Test
@@ -241,7 +241,7 @@ class FourEyesTest {
     void reviewerCannotSkipTheApproval() {
         String instance = fixture.instance(createCaseCheckedBy(SUPERUSER));
         fixture.assertRejected(
-                "task.four-eyes-course",
+                "task.four-eyes-modification",
                 () -> ActorContext.runAs(
                         SUPERUSER,
                         () -> runtime.createProcessInstanceModification(instance)
@@ -292,9 +292,9 @@ class FourEyesTest {
         String read = fixture.task(number, "read");
         fixture.assertRejected("task.four-eyes", () -> fixture.tasks.complete(SUPERUSER, read, Map.of()));
         fixture.assertRejected("task.four-eyes", () -> fixture.tasks.claim(COUNTER, read));
-        fixture.assertRejected("task.colleague-barred", () -> fixture.organisation.assign(ADMIN, read, "p-almighty"));
+        fixture.assertRejected("task.assignee-four-eyes", () -> fixture.organisation.assign(ADMIN, read, "p-almighty"));
         fixture.assertRejected(
-                "task.four-eyes-course",
+                "task.four-eyes-modification",
                 () -> ActorContext.runAs(
                         SUPERUSER,
                         () -> runtime.createProcessInstanceModification(fixture.instance(number))
@@ -308,7 +308,7 @@ class FourEyesTest {
         fixture.assertRejected(
                 "task.four-eyes",
                 () -> ActorContext.runAs(SUPERUSER, () -> workers().handleFailure(trace, "w", "", 1, 0)));
-        fixture.assertRejected("task.nobody-acts", () -> workers().handleFailure(trace, "w", "", 1, 0));
+        fixture.assertRejected("task.no-actor", () -> workers().handleFailure(trace, "w", "", 1, 0));
         ActorContext.runAs(CASHIER, () -> workers().handleFailure(trace, "w", "", 1, 0));
         fixture.complete(SUPERUSER, number, "sign");
         fixture.assertRejected("task.four-eyes", () -> fixture.complete(AMR_LI, number, "hand"));
@@ -406,9 +406,9 @@ class FourEyesTest {
     void secondCorrectionNoticeWaitsForTheAnswerToTheFirst() {
         String number = fixture.submit("claim");
         fixture.complete(AMR_LI, number, "papers");
-        fixture.assertRejected("case.second-notice", () -> fixture.complete(AMR_WANG, number, "figures"));
+        fixture.assertRejected("case.second-correction-notice", () -> fixture.complete(AMR_WANG, number, "figures"));
         fixture.assertRejected(
-                "case.second-notice",
+                "case.second-correction-notice",
                 () -> ActorContext.runAs(
                         ADMIN,
                         () -> runtime.createProcessInstanceModification(fixture.instance(number))
@@ -434,7 +434,7 @@ class FourEyesTest {
                             () -> fixture.tasks.complete(AMR_WANG, figures, Map.of())))
                     .map(rejection ->
                             rejection.map(OrganisationFixture::errorCode).orElse("done"))
-                    .containsExactlyInAnyOrder("done", "case.second-notice");
+                    .containsExactlyInAnyOrder("done", "case.second-correction-notice");
         }
     }
 
@@ -450,6 +450,6 @@ class FourEyesTest {
                         "model.separate-from approve",
                         "model.separate-from pay",
                         "model.separate-from inside",
-                        "model.defects-notice tell");
+                        "model.correction-notice tell");
     }
 }

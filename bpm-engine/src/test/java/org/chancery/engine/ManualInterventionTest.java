@@ -242,7 +242,7 @@ class ManualInterventionTest {
                         new Mapping("send", 1, Optional.of("send"), List.of(), Optional.empty()));
         fixture.assertRejected("operation.unmapped", () -> operations.dryRun(OPERATOR, bare));
         fixture.assertRejected(
-                "operation.unfit-mapping",
+                "operation.invalid-mapping",
                 () -> operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of("review", "approve"))));
         fixture.assertRejected(
                 "operation.not-newer", () -> operations.dryRun(OPERATOR, Request.migration("letter", 2, 1, Map.of())));
@@ -317,9 +317,9 @@ class ManualInterventionTest {
         Actor second = UngatedEngineFixture.person("p-admin-2", "it", Actor.Role.ADMINISTRATOR);
         DryRun confirmation = operations.dryRun(second, Request.confirmation(fixture.batch(given)));
         fixture.assertRejected("deviation.same-person", () -> fixture.startBatch(AUDITOR, confirmation, REASON));
-        fixture.assertRejected("deviation.own-act", () -> fixture.startBatch(ADMIN, confirmation, REASON));
+        fixture.assertRejected("deviation.own-action", () -> fixture.startBatch(ADMIN, confirmation, REASON));
         fixture.assertRejected(
-                "operation.no-ground", () -> fixture.startBatch(second, confirmation, Reason.LAW_CHANGED));
+                "operation.no-reason", () -> fixture.startBatch(second, confirmation, Reason.LAW_CHANGED));
         assertThat(fixture.awaitBatch(fixture.startBatch(second, confirmation, REASON))
                         .done())
                 .isEqualTo(2);
@@ -419,15 +419,15 @@ class ManualInterventionTest {
         String number = fixture.submitAndRunJobs();
         fixture.complete(both, number);
         fixture.assertRejected(
-                "task.four-eyes-course", () -> operations.editVariable(both, number, "company", "天山乳业", "昆仑", REASON));
+                "task.four-eyes-modification", () -> operations.editVariable(both, number, "company", "天山乳业", "昆仑", REASON));
         fixture.assertRejected(
-                "task.four-eyes-course", () -> operations.restart(both, number, List.of("confirm"), REASON));
+                "task.four-eyes-modification", () -> operations.restart(both, number, List.of("confirm"), REASON));
 
         fixture.deploy(BPMN.replace("\"review\"", "\"examine\""));
         String id = fixture.startBatch(operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of())));
         fixture.awaitBatch(id);
         assertThat(operations.failures(OPERATOR, id))
-                .containsExactly(new Failure(number, "operation.forgets-hand", "review"));
+                .containsExactly(new Failure(number, "operation.loses-four-eyes-history", "review"));
 
         fixture.deploy(BPMN.replace("Letter", "Newer letter"));
         String task = fixture.engine.tasks().inbox(AMR_WANG, number).getFirst().id();

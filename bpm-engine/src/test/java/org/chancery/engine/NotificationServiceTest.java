@@ -252,7 +252,7 @@ class NotificationServiceTest {
             all.markRead(applicant, Set.of(there + ".1"));
             assertThat(all.unreadCount(applicant)).isOne();
             Contact other = new Contact("mail", "moved@example.org", "en");
-            assertThatThrownBy(() -> all.replicateContact(applicant, other)).hasMessageContaining("notice.no-code");
+            assertThatThrownBy(() -> all.replicateContact(applicant, other)).hasMessageContaining("notification.no-code");
             channels.registerContact(all, applicant, other);
             assertThat(all.contacts(applicant)).as("in both shards").containsExactly(other);
             all.unsubscribe(applicant, "mail");
@@ -275,16 +275,16 @@ class NotificationServiceTest {
         Actor other = PermitFixture.newApplicant();
         fixture.submit(other);
         assertThatThrownBy(() -> notifications.confirmContact(other, "mail", code))
-                .hasMessageContaining("notice.no-code");
+                .hasMessageContaining("notification.no-code");
         assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", ""))
-                .hasMessageContaining("notice.code");
+                .hasMessageContaining("notification.code");
         notifications.confirmContact(applicant, "mail", code);
         assertThat(notifications.contacts(applicant)).containsExactly(next);
         assertThat(notifications.unverifiedContacts(applicant)).isEmpty();
 
         notifications.unsubscribe(applicant, "mail");
         assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", code))
-                .hasMessageContaining("notice.no-code");
+                .hasMessageContaining("notification.no-code");
     }
 
     @Test
@@ -294,29 +294,29 @@ class NotificationServiceTest {
         notifications.requestVerification(applicant, thirdParty);
         for (int guess = 0; guess < 5; guess++) {
             assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", "1"))
-                    .hasMessageContaining("notice.code");
+                    .hasMessageContaining("notification.code");
         }
         String guessedAt = channels.takeCode(thirdParty);
         assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", guessedAt))
-                .hasMessageContaining("notice.no-code");
+                .hasMessageContaining("notification.no-code");
 
         assertThatThrownBy(() ->
                         notifications.requestVerification(applicant, new Contact("mail", "unknown@example.org", "en")))
-                .hasMessageContaining("notice.code-not-sent");
+                .hasMessageContaining("notification.code-not-sent");
         for (int codes = 2; codes < NotificationService.MAX_CODES_PER_DAY; codes++) {
             notifications.unsubscribe(applicant, "mail"); // does not reset the count
             notifications.requestVerification(applicant, thirdParty);
             channels.takeCode(thirdParty);
         }
         assertThatThrownBy(() -> notifications.requestVerification(applicant, thirdParty))
-                .hasMessageContaining("notice.many-codes");
+                .hasMessageContaining("notification.many-codes");
 
         fixture.advanceClock(DAY);
         notifications.requestVerification(applicant, thirdParty);
         String old = channels.takeCode(thirdParty);
         fixture.advanceClock(NotificationService.CODE_VALIDITY);
         assertThatThrownBy(() -> notifications.confirmContact(applicant, "mail", old))
-                .hasMessageContaining("notice.no-code");
+                .hasMessageContaining("notification.no-code");
         assertThat(notifications.contacts(applicant)).isEmpty();
     }
 
@@ -324,12 +324,12 @@ class NotificationServiceTest {
     void addressIsValidatedRemovedAndErased() {
         Contact contact = new Contact("mail", "founder@example.org", "zh-CN");
         assertThatThrownBy(() -> notifications.requestVerification(applicant, contact))
-                .hasMessageContaining("notice.no-case");
+                .hasMessageContaining("notification.no-case");
         String number = fixture.submitAndGrant(applicant);
         assertThatThrownBy(() -> notifications.requestVerification(applicant, new Contact("mail", "founder", "en")))
-                .hasMessageContaining("notice.address");
+                .hasMessageContaining("notification.address");
         assertThatThrownBy(() -> notifications.requestVerification(applicant, new Contact("dove", "a@b", "en")))
-                .hasMessageContaining("notice.channel");
+                .hasMessageContaining("notification.channel");
 
         channels.registerContact(notifications, applicant, contact);
         notifications.unsubscribe(applicant, "mail");

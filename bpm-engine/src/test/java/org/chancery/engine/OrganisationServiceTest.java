@@ -137,13 +137,13 @@ class OrganisationServiceTest {
             fixture.assertRejected("task.assign-others", () -> organisation.assign(other, task, "p-li"));
             assertThat(organisation.eligibleAssignees(other, task)).isEmpty();
         }
-        fixture.assertRejected("task.colleague-unfit", () -> organisation.assign(CHIEF, task, TAX_ZHAO.personId()));
-        fixture.assertRejected("task.colleague-unknown", () -> organisation.assign(ADMIN, task, "p-nobody"));
+        fixture.assertRejected("task.assignee-ineligible", () -> organisation.assign(CHIEF, task, TAX_ZHAO.personId()));
+        fixture.assertRejected("task.assignee-unknown", () -> organisation.assign(ADMIN, task, "p-nobody"));
 
         organisation.assign(CHIEF, task, "p-li");
         organisation.assign(ADMIN, task, "p-wang");
         assertThat(actorsAndTargets(number, "assigned")).containsExactly("p-chief p-li", "p-admin p-wang");
-        fixture.assertRejected("task.held", () -> fixture.complete(CHIEF, number, "check"));
+        fixture.assertRejected("task.already-assigned", () -> fixture.complete(CHIEF, number, "check"));
         fixture.complete(AMR_WANG, number, "check");
     }
 
@@ -151,14 +151,14 @@ class OrganisationServiceTest {
     void assigneeDelegatesAndTheRecordNamesBoth() {
         String number = fixture.submit("permit");
         String task = fixture.task(number, "check");
-        fixture.assertRejected("task.delegate-unheld", () -> organisation.delegate(AMR_LI, task, "p-wang"));
+        fixture.assertRejected("task.delegate-not-assignee", () -> organisation.delegate(AMR_LI, task, "p-wang"));
         fixture.tasks.claim(AMR_LI, task);
-        fixture.assertRejected("task.delegate-unheld", () -> organisation.delegate(AMR_WANG, task, "p-wang"));
-        fixture.assertRejected("task.colleague-unfit", () -> organisation.delegate(AMR_LI, task, "p-counter"));
+        fixture.assertRejected("task.delegate-not-assignee", () -> organisation.delegate(AMR_WANG, task, "p-wang"));
+        fixture.assertRejected("task.assignee-ineligible", () -> organisation.delegate(AMR_LI, task, "p-counter"));
 
         organisation.delegate(AMR_LI, task, "p-wang");
         assertThat(actorsAndTargets(number, "delegated")).containsExactly("p-li p-wang");
-        fixture.assertRejected("task.held", () -> fixture.complete(AMR_LI, number, "check"));
+        fixture.assertRejected("task.already-assigned", () -> fixture.complete(AMR_LI, number, "check"));
         fixture.complete(AMR_WANG, number, "check");
     }
 
@@ -184,7 +184,7 @@ class OrganisationServiceTest {
         fixture.assertRejected("not-found", () -> fixture.node.cases().view(clerk, other));
         fixture.assertRejected("task.other-jurisdiction", () -> fixture.tasks.claim(clerk, task));
         fixture.assertRejected("task.other-jurisdiction", () -> fixture.complete(clerk, other, "check"));
-        fixture.assertRejected("task.colleague-unfit", () -> organisation.assign(CHIEF, task, "p-north"));
+        fixture.assertRejected("task.assignee-ineligible", () -> organisation.assign(CHIEF, task, "p-north"));
         fixture.assertRejected("task.assign-others", () -> organisation.assign(chief, task, "p-li"));
         fixture.assertRejected(
                 "person.substitute-others",
@@ -296,7 +296,7 @@ class OrganisationServiceTest {
         assertThat(organisation.substitutions(TAX_ZHAO)).isEmpty();
         fixture.assertRejected("not-found", () -> organisation.endSubstitution(COUNTER, id));
         organisation.endSubstitution(AMR_LI, id);
-        fixture.assertRejected("task.held", () -> fixture.complete(AMR_WANG, later, "check"));
+        fixture.assertRejected("task.already-assigned", () -> fixture.complete(AMR_WANG, later, "check"));
     }
 
     @Test
@@ -305,7 +305,7 @@ class OrganisationServiceTest {
                 "person.substitute-others",
                 () -> organisation.createSubstitution(AMR_WANG, substitutionTerms(AMR_LI, AMR_WANG, 0, 2)));
         fixture.assertRejected(
-                "field.deputy",
+                "field.substitute",
                 () -> organisation.createSubstitution(AMR_LI, substitutionTerms(AMR_LI, TAX_ZHAO, 0, 2)));
         fixture.assertRejected(
                 "field.period",
@@ -315,7 +315,7 @@ class OrganisationServiceTest {
                         () -> organisation.createSubstitution(AMR_WANG, substitutionTerms(AMR_WANG, COUNTER, 1, 3))))
                 .map(rejection -> rejection.map(OrganisationFixture::errorCode).orElse("set"))
                 .containsOnlyOnce("set")
-                .containsAnyOf("field.deputy-absent", "field.absent-deputy");
+                .containsAnyOf("field.substitute-absent", "field.already-substituting");
 
         organisation.createSubstitution(AMR_LI, substitutionTerms(AMR_LI, AMR_WANG, 4, 6, "permit"));
         organisation.createSubstitution(AMR_LI, substitutionTerms(AMR_LI, COUNTER, 4, 6, "survey"));

@@ -49,7 +49,7 @@ class ReleaseClusterIT extends ThreeNodeFixture {
                         Optional.empty(),
                         Map.of("review", "examine")));
         ReleaseWorkflowFixture.assertRejected(
-                "enactment.same-person", () -> one.releases().approve(ANALYST, id));
+                "release.same-person", () -> one.releases().approve(ANALYST, id));
         other.releases().approve(COLLEAGUE, id);
 
         nodes.remove(leader()).crash();

@@ -167,10 +167,10 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
         String draft = releaseDriver.createDraft();
         LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
         assertRejected(
-                "enactment.effective-day",
+                "release.effective-day",
                 () -> releaseDriver.propose(draft, termsWithoutMigration(Optional.of(today))));
         assertRejected(
-                "enactment.cut-over-day",
+                "release.cut-over-day",
                 () -> releaseDriver.propose(
                         draft,
                         new Terms(
@@ -179,7 +179,7 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
 
         setClock(startOfDay(monday));
 
-        assertRejected("enactment.date-passed", () -> releases.approve(COLLEAGUE, id));
+        assertRejected("release.date-passed", () -> releases.approve(COLLEAGUE, id));
         releases.sendBack(COLLEAGUE, id, "It is too late for this");
         assertThat(releaseDriver.latestRelease(draft).steps().getLast())
                 .extracting(Step::state, Step::reason)
@@ -201,7 +201,7 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
 
         setClock(startOfDay(monday.plusDays(1)));
         assertThatThrownBy(() -> releases.revoke(ANALYST, again, "The council has put it off"))
-                .hasMessageMatching("enactment.(date-come|decided)");
+                .hasMessageMatching("release.(date-reached|decided)");
         assertThat(releaseDriver.executionState(releaseDriver.submit(WEST)).version())
                 .isEqualTo(2);
     }
@@ -222,7 +222,7 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
         assertThat(releaseDriver.findRecords("enactment-failed", id))
                 .singleElement()
                 .asString()
-                .contains("enactment.foreign");
+                .contains("release.other-service");
         assertThat(releaseDriver.drafts().get(ANALYST, draft).state()).isEqualTo(DraftService.State.OPEN);
         assertThat(releases.pending(ANALYST)).anyMatch(one -> one.id().equals(id) && one.state() == State.FAILED);
     }

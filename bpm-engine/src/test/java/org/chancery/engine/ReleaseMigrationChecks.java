@@ -33,9 +33,9 @@ abstract class ReleaseMigrationChecks extends AbstractReleaseChecks {
         assertThat(releases.mappings(AUDITOR, releaseDriver.lastRevision(draft), Map.of()))
                 .containsExactly(new Mapping(
                         "review", 2, Optional.empty(), List.of("examine"), Optional.of("operation.unmapped")));
-        assertRejected("enactment.mapping", () -> releaseDriver.propose(draft, migrationTerms(Map.of())));
+        assertRejected("release.mapping", () -> releaseDriver.propose(draft, migrationTerms(Map.of())));
         assertRejected(
-                "operation.unfit-mapping",
+                "operation.invalid-mapping",
                 () -> releaseDriver.propose(draft, migrationTerms(Map.of("review", "confirm"))));
 
         String id = releaseDriver.release(draft, migrationTerms(RENAMED));
@@ -69,7 +69,7 @@ abstract class ReleaseMigrationChecks extends AbstractReleaseChecks {
                 .isEqualTo(2);
         assertThat(releaseDriver.executionState(further).version()).isEqualTo(1);
         assertRejected(
-                "enactment.cut-over-pending",
+                "release.cut-over-pending",
                 () -> releaseDriver.propose(releaseDriver.createDraft(), migrationTerms(Map.of())));
 
         setClock(startOfDay(monday));

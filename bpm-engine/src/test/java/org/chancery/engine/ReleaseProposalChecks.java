@@ -37,15 +37,15 @@ abstract class ReleaseProposalChecks extends AbstractReleaseChecks {
         String id = releases.propose(third, IMMEDIATELY, releaseDriver.evidence(draft));
 
         for (Actor involved : List.of(ANALYST, COLLEAGUE, third)) {
-            assertRejected("enactment.same-person", () -> releases.approve(involved, id));
-            assertRejected("enactment.same-person", () -> releases.sendBack(involved, id, REASON));
+            assertRejected("release.same-person", () -> releases.approve(involved, id));
+            assertRejected("release.same-person", () -> releases.sendBack(involved, id, REASON));
         }
         assertRejected("workbench.analysts-only", () -> releases.approve(AUDITOR, id));
         assertThat(releaseDriver.version()).isEqualTo(1);
 
         releases.approve(ADMIN, id);
         assertThat(releaseDriver.version()).isEqualTo(2);
-        assertRejected("enactment.decided", () -> releases.approve(ADMIN, id));
+        assertRejected("release.decided", () -> releases.approve(ADMIN, id));
     }
 
     @Test
@@ -53,20 +53,20 @@ abstract class ReleaseProposalChecks extends AbstractReleaseChecks {
         String draft = releaseDriver.createDraft();
         String rival = releaseDriver.createDraft("name=\"Permit", "name=\"Rival");
         String stale = releaseDriver.propose(draft, IMMEDIATELY);
-        assertRejected("enactment.pending", () -> releaseDriver.propose(rival, IMMEDIATELY));
+        assertRejected("release.pending", () -> releaseDriver.propose(rival, IMMEDIATELY));
 
         releaseDriver.edit(ANALYST, draft, "amended", "smuggled");
-        assertRejected("enactment.draft-changed", () -> releases.approve(COLLEAGUE, stale));
-        assertRejected("enactment.not-yours", () -> releases.withdraw(COLLEAGUE, stale));
+        assertRejected("release.draft-changed", () -> releases.approve(COLLEAGUE, stale));
+        assertRejected("release.not-proposer", () -> releases.withdraw(COLLEAGUE, stale));
         releases.withdraw(ANALYST, stale);
         releaseDriver.release(draft, IMMEDIATELY);
 
-        assertRejected("enactment.base-replaced", () -> releaseDriver.propose(rival, IMMEDIATELY));
+        assertRejected("release.base-replaced", () -> releaseDriver.propose(rival, IMMEDIATELY));
         String taking = releaseDriver.createDraft();
         Map<String, String> other = Map.of(
                 "other.bpmn", ReleaseWorkflowFixture.files("permit").texts().get("permit.bpmn"));
         releaseDriver.drafts().save(ANALYST, releaseDriver.lastRevision(taking), other, Set.of());
-        assertRejected("enactment.foreign", () -> releaseDriver.propose(taking, IMMEDIATELY));
+        assertRejected("release.other-service", () -> releaseDriver.propose(taking, IMMEDIATELY));
     }
 
     /** Operaton normalises attributes according to the schema, which trims surrounding spaces. */
@@ -88,31 +88,31 @@ abstract class ReleaseProposalChecks extends AbstractReleaseChecks {
         Throwable rejection = catchThrowable(() -> releaseDriver.release(draft, IMMEDIATELY));
 
         assertThat(other.version()).isEqualTo(1);
-        assertThat(rejection).hasMessageMatching("enactment.(foreign|errors).*");
+        assertThat(rejection).hasMessageMatching("release.(other-service|errors).*");
     }
 
     @Test
     void leaderRechecksAllVerifiableEvidence() {
         String broken = releaseDriver.createDraft("targetRef=\"done\"", "targetRef=\"nowhere\"");
         assertRejected(
-                "enactment.errors", () -> releases.propose(ANALYST, IMMEDIATELY, unverifiedEvidence(broken, Map.of())));
+                "release.errors", () -> releases.propose(ANALYST, IMMEDIATELY, unverifiedEvidence(broken, Map.of())));
 
         String draft = releaseDriver.createDraft();
         Evidence other = unverifiedEvidence(broken, Map.of());
         Evidence swapped = new Evidence(
                 releaseDriver.lastRevision(draft), other.files(), 0, 0, Map.of(), Map.of(), Optional.empty());
-        assertRejected("enactment.other-files", () -> releases.propose(ANALYST, IMMEDIATELY, swapped));
+        assertRejected("release.other-files", () -> releases.propose(ANALYST, IMMEDIATELY, swapped));
 
         releaseDriver
                 .drafts()
                 .save(ANALYST, releaseDriver.lastRevision(draft), Map.of("a.scenario", "whatever"), Set.of());
         for (Map<String, Boolean> results : List.of(Map.of("a.scenario", false), Map.<String, Boolean>of())) {
             assertRejected(
-                    "enactment.scenarios",
+                    "release.scenarios",
                     () -> releases.propose(ANALYST, IMMEDIATELY, unverifiedEvidence(draft, results)));
         }
         assertRejected(
-                "enactment.unchanged",
+                "release.unchanged",
                 () -> releaseDriver.propose(releaseDriver.createDraft("nothing", "so"), IMMEDIATELY));
     }
 
@@ -147,6 +147,6 @@ abstract class ReleaseProposalChecks extends AbstractReleaseChecks {
         Terms withPhoneNumber = new Terms(
                 "As 2026/1380 0138000 asks", Optional.empty(), MigrationPolicy.KEEP, Optional.empty(), Map.of());
         assertRejected(
-                "deviation.ground-number", () -> releaseDriver.propose(releaseDriver.createDraft(), withPhoneNumber));
+                "deviation.reason-number", () -> releaseDriver.propose(releaseDriver.createDraft(), withPhoneNumber));
     }
 }

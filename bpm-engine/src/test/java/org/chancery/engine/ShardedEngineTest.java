@@ -278,7 +278,7 @@ class ShardedEngineTest {
     void reservationSurvivesAFailureOfItsCase() {
         String first = submit("elm", "31");
         String rival = submit("elm", "65");
-        assertRejected(() -> decide(engine, first, "fails"), "work-failed");
+        assertRejected(() -> decide(engine, first, "fails"), "service-task-failed");
         decide(engine, rival, "granted");
         decide(engine, first, "granted");
 
@@ -290,7 +290,7 @@ class ShardedEngineTest {
     @Test
     void nameThatWasReservedAndNeverEnteredIsFreeOnceItsCaseHasEnded() {
         String first = submit("ash", "31");
-        assertRejected(() -> decide(engine, first, "fails"), "work-failed");
+        assertRejected(() -> decide(engine, first, "fails"), "service-task-failed");
         decide(engine, first, "refused");
         List<String> later = List.of(submit("ash", "65"), submit("ash", "31"));
         later.forEach(number -> decide(engine, number, "granted"));
@@ -327,7 +327,7 @@ class ShardedEngineTest {
         assertRejected(() -> erasures.confirm(OFFICER, waiting), "erasure.held");
         assertThat(citizen(person, here)).isEmpty();
         assertThat(citizen(person, there)).as("of the case that still runs").contains(RelocationServiceFixture.CITIZEN);
-        assertRejected(() -> documentService.content(person, here, documents.get(here)), "paper.not-shown");
+        assertRejected(() -> documentService.content(person, here, documents.get(here)), "document.not-shown");
         assertThat(documentService.content(person, there, documents.get(there)).bytes())
                 .isEqualTo(lease);
         assertThat(engine.isErased(person.personId())).isFalse();
@@ -337,7 +337,7 @@ class ShardedEngineTest {
         decide(engine, there, "granted");
         erasures.confirm(OFFICER, waiting);
         assertThat(citizen(person, there)).isEmpty();
-        assertRejected(() -> documentService.content(person, there, documents.get(there)), "paper.not-shown");
+        assertRejected(() -> documentService.content(person, there, documents.get(there)), "document.not-shown");
         assertThat(engine.isErased(person.personId())).isTrue();
     }
 

@@ -120,7 +120,7 @@ class StandbyIT extends ThreeNodeFixture {
         assertThat(there.tasks().open(AMR_LI, task).task().assignee()).contains(AMR_LI.personId());
         assertThatThrownBy(() -> here.tasks().complete(AMR_WANG, task, Map.of("verdict", "grant")))
                 .isInstanceOfSatisfying(EngineException.AlreadyDone.class, rejection -> {
-                    assertThat(rejection.code()).isEqualTo("task.held");
+                    assertThat(rejection.code()).isEqualTo("task.already-assigned");
                     assertThat(rejection.details()).containsEntry("by", AMR_LI.personId());
                 });
         there.tasks().complete(AMR_LI, task, Map.of("verdict", "grant"));

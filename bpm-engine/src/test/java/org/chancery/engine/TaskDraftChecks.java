@@ -26,7 +26,7 @@ abstract class TaskDraftChecks extends AbstractCaseDocumentChecks {
     @Test
     void draftIsPrivateUnvalidatedAndDoesNotChangeTheCase() {
         Map<String, Object> half = Map.of("score", "not a number", "reason", "还在核对");
-        assertRejected("paper.holder-only", () -> documentService.saveDraft(AMR_LI, task, half));
+        assertRejected("document.assignee-only", () -> documentService.saveDraft(AMR_LI, task, half));
         engine.tasks().claim(AMR_LI, task);
         Map<String, Object> given = engine.tasks().open(AMR_LI, task).values();
         List<CaseService.Step> trail = engine.cases().auditTrail(applicant, number);
@@ -40,11 +40,11 @@ abstract class TaskDraftChecks extends AbstractCaseDocumentChecks {
         assertThat(draft(AMR_LI)).isEqualTo(half);
         assertThat(engine.tasks().open(AMR_LI, task).values()).isEqualTo(given);
         assertThat(engine.cases().auditTrail(applicant, number)).isEqualTo(trail);
-        assertRejected("paper.holder-only", () -> documentService.findDraft(AMR_WANG, task));
-        assertRejected("paper.holder-only", () -> documentService.saveDraft(AMR_WANG, task, half));
+        assertRejected("document.assignee-only", () -> documentService.findDraft(AMR_WANG, task));
+        assertRejected("document.assignee-only", () -> documentService.saveDraft(AMR_WANG, task, half));
         assertRejected("task.other-department", () -> documentService.findDraft(TAX_ZHAO, task));
         assertRejected(
-                "paper.draft-too-long",
+                "document.draft-too-long",
                 () -> documentService.saveDraft(AMR_LI, task, Map.of("reason", "x".repeat(200_000))));
     }
 
@@ -74,7 +74,7 @@ abstract class TaskDraftChecks extends AbstractCaseDocumentChecks {
         duties.enrol(List.of(absent, deputy));
         engine.tasks().claim(absent, task);
         documentService.saveDraft(absent, task, Map.of("reason", "一半"));
-        assertRejected("paper.holder-only", () -> documentService.findDraft(deputy, task));
+        assertRejected("document.assignee-only", () -> documentService.findDraft(deputy, task));
 
         Instant now = Instant.now();
         duties.createSubstitution(
@@ -110,7 +110,7 @@ abstract class TaskDraftChecks extends AbstractCaseDocumentChecks {
         long before = ledgerSize();
 
         assertRejected(
-                "paper.too-often", () -> documentService.saveDraft(hasty, task, Map.of("reason", "y".repeat(150_000))));
+                "document.rate-limited", () -> documentService.saveDraft(hasty, task, Map.of("reason", "y".repeat(150_000))));
         documentService.saveDraft(hasty, task, large);
 
         assertThat(ledgerSize()).isEqualTo(before);

@@ -128,7 +128,7 @@ class UpgradeTest {
                 .singleElement()
                 .asString()
                 .contains("nodes-ordered", "schema-changed", "\"to\":" + NextVersionClassLoader.VERSION);
-        assertThatThrownBy(() -> leader.propose(UPGRADE)).hasMessageContaining("nodes.in-force");
+        assertThatThrownBy(() -> leader.propose(UPGRADE)).hasMessageContaining("nodes.version-active");
         awaitCondition("the new model is deployed", () -> records("deployment").size() == 2);
     }
 

@@ -206,7 +206,7 @@ class ReleaseApprovalIT {
                 .header("Content-Type", "multipart/form-data; boundary=b")
                 .POST(HttpRequest.BodyPublishers.ofString(upload)));
         assertThat(alone.statusCode()).isEqualTo(403);
-        assertThat(alone.body()).contains("enactment.two-persons");
+        assertThat(alone.body()).contains("release.approval-required");
         assertThat(send(rest("registrar", "process-definition/key/est").DELETE())
                         .statusCode())
                 .isEqualTo(403);

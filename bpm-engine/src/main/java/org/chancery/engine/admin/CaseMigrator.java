@@ -128,7 +128,7 @@ final class CaseMigrator {
                     .findFirst()
                     .orElse("");
             throw new NotPermitted(
-                    "operation.unfit-mapping", Map.of("element", RunningCaseOperations.modelElementId(element)));
+                    "operation.invalid-mapping", Map.of("element", RunningCaseOperations.modelElementId(element)));
         }
     }
 
@@ -149,7 +149,7 @@ final class CaseMigrator {
                 .filter(id -> newBehind && !files.process(to).steps().containsKey(id))
                 .findFirst()
                 .ifPresent(id -> {
-                    throw new NotPermitted("operation.forgets-hand", Map.of("element", id));
+                    throw new NotPermitted("operation.loses-four-eyes-history", Map.of("element", id));
                 });
     }
 
@@ -180,7 +180,7 @@ final class CaseMigrator {
         try {
             runtime.newMigration(plan).processInstanceIds(processes).execute();
         } catch (MigratingProcessInstanceValidationException invalid) {
-            throw new NotPermitted("operation.unfit-case", Map.of());
+            throw new NotPermitted("operation.incompatible-case", Map.of());
         }
     }
 }

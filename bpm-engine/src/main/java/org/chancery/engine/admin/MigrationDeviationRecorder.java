@@ -38,13 +38,13 @@ public record MigrationDeviationRecorder(CaseCertificationService certification,
                         DEVIATION.isSecondPerson(operation.actor(), one.actor().personId()))
                 .toList();
         if (others.isEmpty()) {
-            throw new NotPermitted(proposed.isEmpty() ? "operation.no-ground" : DEVIATION.samePersonCode(), Map.of());
+            throw new NotPermitted(proposed.isEmpty() ? "operation.no-reason" : DEVIATION.samePersonCode(), Map.of());
         }
         if (operation.role() != Role.AUDITOR && others.stream().noneMatch(one -> one.role() == Role.AUDITOR)) {
             throw new NotPermitted("deviation.no-auditor", Map.of());
         }
         if (table.findById(migration).orElseThrow().batch().by().equals(person)) {
-            throw new NotPermitted("deviation.own-act", Map.of());
+            throw new NotPermitted("deviation.own-action", Map.of());
         }
     }
 
@@ -60,7 +60,7 @@ public record MigrationDeviationRecorder(CaseCertificationService certification,
             CaseCertificationService.Proposal proposed = open.proposals().stream()
                     .filter(one -> one.reason().equals(operation.reason().name()))
                     .findFirst()
-                    .orElseThrow(() -> new NotPermitted("operation.no-ground", Map.of()));
+                    .orElseThrow(() -> new NotPermitted("operation.no-reason", Map.of()));
             certification.confirm(operation.actor(), number, open.ref(), proposed.leaf());
         }
     }

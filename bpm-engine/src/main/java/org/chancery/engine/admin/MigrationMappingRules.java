@@ -36,7 +36,7 @@ final class MigrationMappingRules {
 
     private void rename(String element, String target) {
         if (!candidates(element).contains(target)) {
-            throw new NotPermitted("operation.unfit-mapping", Map.of("element", element));
+            throw new NotPermitted("operation.invalid-mapping", Map.of("element", element));
         }
         mapped.put(element, target);
         if (from.steps().get(element).multiInstance()) {
@@ -89,7 +89,7 @@ final class MigrationMappingRules {
                 .pendingMandatorySteps(List.of(element)).stream()
                         .map(id -> mapped.getOrDefault(id, id))
                         .anyMatch(id -> to.steps().containsKey(id) && !reachable.contains(id));
-        return skipsMandatoryStep ? Optional.of("operation.mapping-passes") : Optional.empty();
+        return skipsMandatoryStep ? Optional.of("operation.mapping-skips-step") : Optional.empty();
     }
 
     private static Set<String> groups(ProcessMetadata structure, String element) {

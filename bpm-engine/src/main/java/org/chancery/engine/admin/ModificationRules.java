@@ -49,27 +49,27 @@ record ModificationRules(StepGraph graph, List<String> tokens, Set<String> visit
             throw new NotPermitted("operation.would-end", Map.of());
         }
         rejectIfAny("operation.out-of-reach", starts.stream().filter(id -> !canStartAt(id, cancelled)));
-        rejectIfAny("operation.carried-out", repeatedSideEffects(starts));
+        rejectIfAny("operation.already-executed", repeatedSideEffects(starts));
         Set<String> reachable = graph.reachableForward(after);
         rejectIfAny(
-                "operation.passes-duty",
+                "operation.skips-required-step",
                 graph.pendingMandatorySteps(tokens).stream().filter(id -> !reachable.contains(id)));
         Set<String> reachableFromStarts = graph.reachableForward(starts);
         rejectIfAny(
-                "operation.doubles",
+                "operation.duplicate-execution",
                 remaining.stream().filter(id -> reachableFromStarts.contains(id) && !graph.isJoin(id)));
         rejectIfAny(
-                "operation.doubles", starts.stream().filter(id -> !graph.isJoin(id) && countLeadingTo(starts, id) > 1));
+                "operation.duplicate-execution", starts.stream().filter(id -> !graph.isJoin(id) && countLeadingTo(starts, id) > 1));
         // A join counts tokens, not branches, so an extra token would replace an unfinished branch.
         rejectIfAny(
-                "operation.doubles",
+                "operation.duplicate-execution",
                 reachableFromStarts.stream()
                         .filter(join ->
                                 graph.isJoin(join) && countLeadingTo(starts, join) > countLeadingTo(cancelled, join))
                         .filter(join -> countLeadingTo(after, join) > 1
                                 || !reachableFromStarts.containsAll(graph.predecessors(join))));
         rejectIfAny(
-                "operation.strands",
+                "operation.blocks-join",
                 graph.reachableForward(remaining).stream()
                         .filter(join -> graph.isJoin(join)
                                 && countLeadingTo(cancelled, join) > 0

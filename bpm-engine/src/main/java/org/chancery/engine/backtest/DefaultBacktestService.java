@@ -87,7 +87,7 @@ public final class DefaultBacktestService implements BacktestService {
     public void cancel(Actor actor, String run) {
         BacktestJob job = requireJob(actor, run);
         if (!job.startedBy.equals(actor.personId()) && !actor.hasRole(Actor.Role.ADMINISTRATOR)) {
-            throw new NotPermitted("backtest.of-another", Map.of());
+            throw new NotPermitted("backtest.not-owner", Map.of());
         }
         job.cancel();
     }

@@ -151,10 +151,10 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
                     DeviationRepository repository = new DeviationRepository(tx, caseNumber);
                     List<DeviationRepository.ProposedReason> proposals = repository.findReasons(deviation);
                     if (proposals.size() >= DeviationRepository.MAX_REASONS) {
-                        throw new NotPermitted("deviation.many-grounds", Map.of());
+                        throw new NotPermitted("deviation.too-many-reasons", Map.of());
                     }
                     if (proposals.stream().anyMatch(before -> before.reason().equals(validReason))) {
-                        throw new InvalidInput("ground", "deviation.ground-given", Map.of());
+                        throw new InvalidInput("ground", "deviation.duplicate-reason", Map.of());
                     }
                     if (!repository.addReason(deviation, proposals.size(), toPerson(actor, role), validReason)) {
                         throw new NotCurrent(null); // another reason was added concurrently
@@ -212,9 +212,9 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
         }
         PrivatePart entry = decryptor
                 .apply(ledger.leaf(deviation.leaf()))
-                .orElseThrow(() -> new NotPermitted("deviation.act-unreadable", Map.of()));
+                .orElseThrow(() -> new NotPermitted("deviation.action-unreadable", Map.of()));
         if (entry.actor().filter(actor.personId()::equals).isPresent()) {
-            throw new NotPermitted("deviation.own-act", Map.of());
+            throw new NotPermitted("deviation.own-action", Map.of());
         }
     }
 

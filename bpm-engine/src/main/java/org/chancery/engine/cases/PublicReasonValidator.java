@@ -53,7 +53,7 @@ public final class PublicReasonValidator {
                 .map(PublicReasonValidator::normalize)
                 .filter(PublicReasonValidator::isIdentifying)
                 .anyMatch(normalized::contains)) {
-            throw invalidReason("deviation.ground-personal", Map.of());
+            throw invalidReason("deviation.reason-personal", Map.of());
         }
         return reason;
     }
@@ -76,7 +76,7 @@ public final class PublicReasonValidator {
                 || length > CaseCertificationService.MAX_REASON_LENGTH
                 || !ALLOWED_TEXT.matcher(reason).matches()) {
             throw invalidReason(
-                    "deviation.ground-length",
+                    "deviation.reason-length",
                     Map.of(
                             "min",
                             CaseCertificationService.MIN_REASON_LENGTH,
@@ -84,7 +84,7 @@ public final class PublicReasonValidator {
                             CaseCertificationService.MAX_REASON_LENGTH));
         }
         if (LONG_NUMBER.matcher(removeAllowedNumbers.apply(toNfkc(reason))).find()) {
-            throw invalidReason("deviation.ground-number", Map.of());
+            throw invalidReason("deviation.reason-number", Map.of());
         }
         return reason;
     }

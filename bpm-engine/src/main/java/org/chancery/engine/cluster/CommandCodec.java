@@ -156,7 +156,7 @@ final class CommandCodec {
     private static EngineException remoteFailure(String code) {
         RuntimeException remote = new IllegalStateException("on the leader; see its log for details");
         return switch (code) {
-            case "work-failed" -> EngineException.Failed.ofServiceTask(remote);
+            case "service-task-failed" -> EngineException.Failed.ofServiceTask(remote);
             case "record-too-large" -> EngineException.Failed.tooLarge(remote);
             default -> new EngineException.Failed(String.valueOf(remote.getMessage()), remote);
         };

@@ -91,7 +91,7 @@ public final class DefaultOrganisationService implements OrganisationService {
             UserTaskPermissions rights = UserTaskPermissions.of(task, actor);
             rights.requireWorkScope();
             if (!rights.isAssignee()) {
-                throw new NotPermitted("task.delegate-unheld", Map.of());
+                throw new NotPermitted("task.delegate-not-assignee", Map.of());
             }
             if (transfer(connection, task, rights, to)) {
                 CaseEventRecorder recorder =
@@ -115,7 +115,7 @@ public final class DefaultOrganisationService implements OrganisationService {
         Optional<NotPermitted> rejection = TaskAuthorizationSession.queryOrganisation(
                         connection, main -> new StaffRepository(main).find(to))
                 .map(rights::validateAssignee)
-                .orElseGet(() -> Optional.of(new NotPermitted("task.colleague-unknown", Map.of())));
+                .orElseGet(() -> Optional.of(new NotPermitted("task.assignee-unknown", Map.of())));
         if (rejection.isPresent()) {
             throw rejection.get();
         }

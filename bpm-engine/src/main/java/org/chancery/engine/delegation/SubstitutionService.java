@@ -35,7 +35,7 @@ record SubstitutionService(OrganisationTransactions transactions, DefaultModelSe
                     .orElseThrow(() -> new NotPermitted("person.substitute-others", Map.of()));
             staff.find(requested.deputy())
                     .filter(deputy -> canSubstitute(deputy, absent))
-                    .orElseThrow(() -> new InvalidInput("deputy", "field.deputy", Map.of()));
+                    .orElseThrow(() -> new InvalidInput("deputy", "field.substitute", Map.of()));
             SubstitutionTerms terms = normalizePeriod(requested);
             terms.services().forEach(models::requireLatestActive);
             SubstitutionRepository repository = new SubstitutionRepository(connection);
@@ -73,10 +73,10 @@ record SubstitutionService(OrganisationTransactions transactions, DefaultModelSe
             return;
         }
         if (other.absent().equals(terms.deputy())) {
-            throw new InvalidInput("deputy", "field.deputy-absent", Map.of());
+            throw new InvalidInput("deputy", "field.substitute-absent", Map.of());
         }
         if (other.deputy().equals(terms.absent())) {
-            throw new InvalidInput("absent", "field.absent-deputy", Map.of());
+            throw new InvalidInput("absent", "field.already-substituting", Map.of());
         }
         boolean servicesOverlap = terms.services().isEmpty()
                 || other.services().isEmpty()

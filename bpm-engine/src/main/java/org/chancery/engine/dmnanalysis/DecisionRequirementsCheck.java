@@ -32,7 +32,7 @@ final class DecisionRequirementsCheck {
         targets(decision, "knowledgeRequirement", "requiredKnowledge")
                 .forEach(id -> report.error("", "table.knowledge", Map.of("ref", id)));
         if (requiresItself(decision.getAttribute("id"), budget)) {
-            report.error("", "table.circle", Map.of());
+            report.error("", "table.cycle", Map.of());
         }
     }
 

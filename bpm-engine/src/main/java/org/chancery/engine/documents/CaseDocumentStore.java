@@ -113,7 +113,7 @@ record CaseDocumentStore(
 
     private CaseViewer requireCanAttach(Connection connection, CaseViewer viewer, int size) {
         if (!canAttach(viewer.requireOpen())) {
-            throw new NotPermitted("paper.staff-only", Map.of());
+            throw new NotPermitted("document.staff-only", Map.of());
         }
         quota.check(connection, viewer, size);
         return viewer;
@@ -123,7 +123,7 @@ record CaseDocumentStore(
         if (DocumentRow.findByCase(connection, number).stream()
                 .filter(other -> !other.withdrawn() && other.by().equals(row.by()))
                 .anyMatch(other -> other.address().equals(row.address()))) {
-            throw new AlreadyDone("paper.attached-already", Map.of());
+            throw new AlreadyDone("document.attached-already", Map.of());
         }
     }
 
@@ -139,7 +139,7 @@ record CaseDocumentStore(
         byte[] bytes = Optional.of(found.address())
                 .filter(address -> document.state() == State.SHOWN)
                 .flatMap(address -> contents.read(number, address))
-                .orElseThrow(() -> new NotPermitted("paper.not-shown", Map.of()));
+                .orElseThrow(() -> new NotPermitted("document.not-shown", Map.of()));
         if (!JointKey.commitment(HexFormat.of().parseHex(document.salt()), bytes)
                 .equals(document.commitment())) {
             throw new EngineException.Failed(
@@ -153,7 +153,7 @@ record CaseDocumentStore(
             CaseViewer viewer = context.lockCase(connection, actor, number).requireOpen();
             DocumentRow row = DocumentRow.require(connection, number, id);
             if (!viewer.is(row.by())) {
-                throw new NotPermitted("paper.own-only", Map.of());
+                throw new NotPermitted("document.author-only", Map.of());
             }
             if (!row.withdrawn()) {
                 row.withdraw(connection, number, context.clock().instant());

@@ -27,14 +27,14 @@ record CaseViewer(Actor actor, CaseEntity file, Visibility visibility, boolean s
 
     CaseViewer requireStaff() {
         if (!staff) {
-            throw new NotPermitted("paper.staff-only", Map.of());
+            throw new NotPermitted("document.staff-only", Map.of());
         }
         return this;
     }
 
     CaseViewer requireOpen() {
         if (file.endedAt().isPresent()) {
-            throw new NotPermitted("paper.case-ended", Map.of());
+            throw new NotPermitted("document.case-ended", Map.of());
         }
         return this;
     }

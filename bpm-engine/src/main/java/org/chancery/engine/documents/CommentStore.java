@@ -65,10 +65,10 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
 
     String add(Actor actor, String number, String text, List<Actor> mentioned, Set<String> about) {
         if (text.isBlank() || text.length() > DocumentService.MAX_COMMENT_LENGTH) {
-            throw new NotPermitted("paper.comment-length", Map.of("most", DocumentService.MAX_COMMENT_LENGTH));
+            throw new NotPermitted("document.comment-length", Map.of("most", DocumentService.MAX_COMMENT_LENGTH));
         }
         if (mentioned.size() > MAX_MENTIONS) {
-            throw new NotPermitted("paper.too-many-mentioned", Map.of("most", MAX_MENTIONS));
+            throw new NotPermitted("document.too-many-mentioned", Map.of("most", MAX_MENTIONS));
         }
         UUID commandId = CommandIdContext.nextOrRandom();
         String id = RecordId.format(commandId);
@@ -113,7 +113,7 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
         String sql = "select count(*) from CH_COMMENT where CASE_NUMBER_ = ? and BY_ = ?";
         List<Integer> written = Jdbc.query(connection, sql, row -> row.getInt(1), author.caseNumber(), person);
         if (written.getFirst() >= DocumentService.MAX_COMMENTS) {
-            throw new NotPermitted("paper.too-many-comments", Map.of("most", DocumentService.MAX_COMMENTS));
+            throw new NotPermitted("document.too-many-comments", Map.of("most", DocumentService.MAX_COMMENTS));
         }
         rateLimiter.acquire(person, 1);
     }
@@ -123,7 +123,7 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
         Set<String> persons = new TreeSet<>();
         for (Actor colleague : mentioned) {
             if (!DocumentContext.isStaff(connection, colleague, file)) {
-                throw new NotPermitted("paper.mention-outsider", Map.of("person", colleague.personId()));
+                throw new NotPermitted("document.mention-outsider", Map.of("person", colleague.personId()));
             }
             persons.add(colleague.personId());
         }
@@ -138,7 +138,7 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
                     .findFirst()
                     .orElseThrow(() -> new NotFound("comment", id));
             if (!viewer.is(comment.by())) {
-                throw new NotPermitted("paper.own-only", Map.of());
+                throw new NotPermitted("document.author-only", Map.of());
             }
             if (comment.state() != State.WITHDRAWN) {
                 Jdbc.update(

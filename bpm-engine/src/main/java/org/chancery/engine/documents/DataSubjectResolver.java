@@ -100,7 +100,7 @@ final class DataSubjectResolver {
         Map<String, Set<String>> byParty = new HashMap<>();
         choices.forEach((party, each) -> byParty.put(party.id(), each));
         if (!byParty.keySet().containsAll(about)) {
-            throw new NotPermitted("paper.unknown-party", Map.of());
+            throw new NotPermitted("document.unknown-party", Map.of());
         }
         about.forEach(party -> persons.addAll(byParty.get(party)));
         others.forEach((person, fields) -> {

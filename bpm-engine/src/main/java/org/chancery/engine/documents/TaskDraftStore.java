@@ -61,7 +61,7 @@ record TaskDraftStore(
 
     void save(Actor actor, String taskId, Map<String, Object> values) {
         if (toJson(values).length > MAX_JSON_BYTES) {
-            throw new NotPermitted("paper.draft-too-long", Map.of());
+            throw new NotPermitted("document.draft-too-long", Map.of());
         }
         Map<String, byte[]> encrypted = new TreeMap<>();
         Map<String, Object> accepted = new TreeMap<>();
@@ -93,7 +93,7 @@ record TaskDraftStore(
         if (UserTaskPermissions.of(taskId, actor)
                 .filter(UserTaskPermissions::isAssignee)
                 .isEmpty()) {
-            throw new NotPermitted("paper.holder-only", Map.of());
+            throw new NotPermitted("document.assignee-only", Map.of());
         }
         return task;
     }

@@ -51,14 +51,14 @@ final class UploadQuotaChecker {
                 .count();
         if (used >= rules.maxPerCase()) {
             throw author.isApplicant()
-                    ? new NotPermitted("paper.too-many", Map.of("most", rules.maxPerCase()))
-                    : new NotPermitted("paper.too-many-of-office", Map.of("most", rules.maxPerCase()));
+                    ? new NotPermitted("document.too-many", Map.of("most", rules.maxPerCase()))
+                    : new NotPermitted("document.too-many-of-office", Map.of("most", rules.maxPerCase()));
         }
         if (author.isApplicant()) {
             long remaining = rules.quota().bytesPerYear()
                     - bytesUploadedInYear(connection, author.file().applicant());
             if (size > remaining) {
-                throw new NotPermitted("paper.no-room", Map.of("left", Math.max(0, remaining) / 1024));
+                throw new NotPermitted("document.quota-exceeded", Map.of("left", Math.max(0, remaining) / 1024));
             }
         }
     }

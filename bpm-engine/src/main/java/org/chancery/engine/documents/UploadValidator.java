@@ -18,14 +18,14 @@ record UploadValidator(DocumentPolicy rules) {
     /** @throws NotPermitted if the file is too large or its type is not allowed */
     Type requireAllowedType(byte[] content) {
         if (content.length > rules.maxBytes()) {
-            throw new NotPermitted("paper.too-large", Map.of("most", rules.maxBytes() / 1024));
+            throw new NotPermitted("document.too-large", Map.of("most", rules.maxBytes() / 1024));
         }
         return UploadTypeDetector.detect(content)
                 .filter(rules.types()::contains)
                 .orElseThrow(() -> {
                     String allowed =
                             rules.types().stream().sorted().map(Type::name).collect(Collectors.joining(", "));
-                    return new NotPermitted("paper.wrong-type", Map.of("types", allowed));
+                    return new NotPermitted("document.wrong-type", Map.of("types", allowed));
                 });
     }
 
@@ -42,11 +42,11 @@ record UploadValidator(DocumentPolicy rules) {
             found = rules.scanner().get().scan(content);
         } catch (IOException | RuntimeException e) {
             LOG.warn("Rejected a document for case {} because it could not be scanned: {}", caseNumber, e.toString());
-            throw new NotPermitted("paper.not-scanned", Map.of());
+            throw new NotPermitted("document.not-scanned", Map.of());
         }
         if (found.isPresent()) {
             LOG.warn("Rejected a document for case {}: the scanner found {}", caseNumber, found.get());
-            throw new NotPermitted("paper.infected", Map.of("found", found.get()));
+            throw new NotPermitted("document.infected", Map.of("found", found.get()));
         }
         return true;
     }

@@ -41,7 +41,7 @@ final class WriteRateLimiter {
                 .plus(HOUR.multipliedBy(Math.min(permits, perHour)).dividedBy(perHour));
         if (then.isAfter(latest)) {
             long seconds = Duration.between(latest, then).minusNanos(1).toSeconds() + 1;
-            throw new NotPermitted("paper.too-often", Map.of("seconds", seconds));
+            throw new NotPermitted("document.rate-limited", Map.of("seconds", seconds));
         }
         refilledAt.put(person, then);
     }

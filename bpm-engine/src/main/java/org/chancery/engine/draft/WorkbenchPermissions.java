@@ -11,7 +11,7 @@ public final class WorkbenchPermissions {
 
     /** Whoever may edit drafts may also approve the releases of others. */
     public static final ApprovalPolicy APPROVAL = new ApprovalPolicy(
-            List.of(Role.ADMINISTRATOR, Role.ANALYST), "workbench.analysts-only", "enactment.same-person");
+            List.of(Role.ADMINISTRATOR, Role.ANALYST), "workbench.analysts-only", "release.same-person");
 
     private WorkbenchPermissions() {}
 

@@ -110,7 +110,7 @@ public final class DefaultErasureService implements ErasureService {
                 throw new AlreadyDone("erasure.done-already", Map.of());
             }
             if (!erasures.findNotDeclined(caseNumber, personId).isEmpty()) {
-                throw new AlreadyDone("erasure.asked-already", Map.of());
+                throw new AlreadyDone("erasure.already-requested", Map.of());
             }
             Set<HoldKind> overridden =
                     overriddenHolds(actor, connection, caseEntity, personId, legalBasis, overrideHolds);

@@ -62,7 +62,7 @@ final class ErasureHoldPolicy {
         }
         List<Hold> holds = findHolds(affected);
         if (!holds.isEmpty()) {
-            throw new NotPermitted("erasure.retention-runs", Map.of("cases", caseNumbers(holds)));
+            throw new NotPermitted("erasure.retention-active", Map.of("cases", caseNumbers(holds)));
         }
         List<String> withoutRetention = affected.stream()
                 .filter(caseEntity -> retention(caseEntity).isEmpty())

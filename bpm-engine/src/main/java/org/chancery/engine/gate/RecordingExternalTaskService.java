@@ -17,7 +17,7 @@ import org.operaton.bpm.engine.impl.util.ClockUtil;
 final class RecordingExternalTaskService extends ExternalTaskServiceImpl {
 
     /** Stored in place of the worker's error message. */
-    static final String REDACTED_MESSAGE = "work-failed: reported by its worker, whose log holds the cause";
+    static final String REDACTED_MESSAGE = "service-task-failed: reported by its worker, whose log holds the cause";
 
     private final ModelHashCache models;
 

@@ -20,7 +20,7 @@ public final class RedactedException extends RuntimeException {
     private static RedactedException redact(Throwable thrown) {
         StackTraceElement[] frames = thrown.getStackTrace();
         String location = frames.length == 0 ? "" : " at " + frames[0];
-        return new RedactedException("work-failed: " + thrown.getClass().getSimpleName() + location, thrown);
+        return new RedactedException("service-task-failed: " + thrown.getClass().getSimpleName() + location, thrown);
     }
 
     /**

@@ -24,7 +24,7 @@ record TaskReassignmentHandler(DefaultUserTaskService tasks, OrganisationService
             if (!assignee.equals(move.from())) {
                 throw assignee.isEmpty()
                         ? new AlreadyDone("task.moved", Map.of())
-                        : new AlreadyDone("task.held", Map.of("by", assignee));
+                        : new AlreadyDone("task.already-assigned", Map.of("by", assignee));
             }
             dispatch(actor, move, rights);
         });

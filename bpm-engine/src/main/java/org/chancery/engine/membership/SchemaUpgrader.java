@@ -99,7 +99,7 @@ public final class SchemaUpgrader implements Runnable {
     Optional<Rejection> validate(int version) {
         int active = version().inForce();
         if (version <= active) {
-            return Optional.of(new Rejection("in-force", Map.of("version", String.valueOf(active))));
+            return Optional.of(new Rejection("version-active", Map.of("version", String.valueOf(active))));
         }
         ClusterMessaging cluster = members.orElseThrow();
         List<String> behind = version > VERSIONS.latest()

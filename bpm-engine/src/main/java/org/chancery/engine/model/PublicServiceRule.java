@@ -62,7 +62,7 @@ final class PublicServiceRule implements ModelRule {
                 return new ServiceCheck(process, new ReachabilityGraph(process, processes, budget), effects)
                         .violations(missingFollowUps).stream();
             } catch (ReachabilityGraph.BudgetExceededException unknown) {
-                return Stream.of(new Violation(process.element(), "service.too-intricate"));
+                return Stream.of(new Violation(process.element(), "service.too-complex"));
             }
         };
         return services.stream()

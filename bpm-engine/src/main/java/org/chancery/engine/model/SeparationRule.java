@@ -50,7 +50,7 @@ public final class SeparationRule implements ModelRule {
             case DEFECTS_NOTICE ->
                 isValid(process, property, SeparationRule::isTask, SeparationRule::isApplicantTask)
                         ? ""
-                        : "model.defects-notice";
+                        : "model.correction-notice";
             default -> "";
         };
         return code.isEmpty() ? Stream.empty() : Stream.of(finding(file, property, code, Map.of("value", value)));

@@ -41,7 +41,7 @@ record ContactVerification(
         int codes = today.map(ContactVerification::codesSent).orElse(0);
         Instant since = today.map(ContactVerification::since).orElse(now);
         if (codes >= NotificationService.MAX_CODES_PER_DAY) {
-            throw new NotPermitted("notice.many-codes", Map.of("at", since.plus(DAY)));
+            throw new NotPermitted("notification.many-codes", Map.of("at", since.plus(DAY)));
         }
         String code = String.format(Locale.ROOT, "%08d", RANDOM.nextInt(100_000_000));
         return new ContactVerification(

@@ -72,7 +72,7 @@ public interface CrossShardNotificationService extends NotificationService, Cros
     @Override
     default void replicateContact(Actor actor, Contact contact) {
         if (!contacts(actor).contains(contact)) {
-            throw new EngineException.NotPermitted("notice.no-code", Map.of());
+            throw new EngineException.NotPermitted("notification.no-code", Map.of());
         }
         shardsWithCases(actor).forEach(shard -> shard.replicateContact(actor, contact));
     }

@@ -106,7 +106,7 @@ public record DefaultNotificationService(
                 .completeOnTimeout(Outcome.UNKNOWN, SEND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         if (outcome == Outcome.REFUSED || outcome == Outcome.NOT_NOW) {
-            throw new NotPermitted("notice.code-not-sent", Map.of());
+            throw new NotPermitted("notification.code-not-sent", Map.of());
         }
     }
 
@@ -114,7 +114,7 @@ public record DefaultNotificationService(
     public void confirmContact(Actor actor, String channel, String code) {
         boolean verified = withApplicantLock(actor, (connection, oldestCase) -> {
             ContactVerification verification = findValidVerification(connection, oldestCase, channel)
-                    .orElseThrow(() -> new InvalidInput("code", "notice.no-code", Map.of()));
+                    .orElseThrow(() -> new InvalidInput("code", "notification.no-code", Map.of()));
             boolean correct = verification.matches(code);
             new ContactRepository(connection)
                     .put(oldestCase, correct ? verification.confirm() : verification.recordFailedAttempt(), keys);
@@ -126,7 +126,7 @@ public record DefaultNotificationService(
             return correct;
         });
         if (!verified) { // throw after the commit, so that the attempt is counted
-            throw new InvalidInput("code", "notice.code", Map.of());
+            throw new InvalidInput("code", "notification.code", Map.of());
         }
     }
 
@@ -158,7 +158,7 @@ public record DefaultNotificationService(
     private <T> T withApplicantLock(Actor actor, BiFunction<Connection, CaseEntity, T> work) {
         CaseEntity oldestCase = transactions
                 .run(connection -> findOldestCase(connection, actor))
-                .orElseThrow(() -> new NotPermitted("notice.no-case", Map.of()));
+                .orElseThrow(() -> new NotPermitted("notification.no-case", Map.of()));
         new CaseKeyProvider(keys).getOrCreate(List.of(actor.personId()));
         return runAs(actor, connection -> {
             new NotificationRepository(connection).lockCase(oldestCase.number());
@@ -183,12 +183,12 @@ public record DefaultNotificationService(
         NotificationChannel sender = senders.stream()
                 .filter(one -> one.name().equals(contact.channel()))
                 .findFirst()
-                .orElseThrow(() -> new InvalidInput("channel", "notice.channel", Map.of()));
+                .orElseThrow(() -> new InvalidInput("channel", "notification.channel", Map.of()));
         if (contact.address().length() > MAX_ADDRESS_LENGTH || !sender.accepts(contact.address())) {
-            throw new InvalidInput("address", "notice.address", Map.of());
+            throw new InvalidInput("address", "notification.address", Map.of());
         }
         if (!LANGUAGES.contains(contact.language())) {
-            throw new InvalidInput("language", "notice.language", Map.of());
+            throw new InvalidInput("language", "notification.language", Map.of());
         }
         return sender;
     }

@@ -100,7 +100,7 @@ public final class DefaultReleaseService implements ReleaseService {
                 read(actor, repository -> new DraftRevisionRepository(repository.connection()).files(revision));
         int errors = checks.check(actor, files).errors().size();
         if (errors > 0) {
-            throw new EngineException.NotPermitted("enactment.errors", Map.of("count", errors));
+            throw new EngineException.NotPermitted("release.errors", Map.of("count", errors));
         }
         return files;
     }
@@ -146,7 +146,7 @@ public final class DefaultReleaseService implements ReleaseService {
             String editor =
                     new DraftRepository(tx.connection()).get(proposed.draft()).editor();
             requireNone(blockUnless(
-                    List.of(proposed.proposer(), editor).contains(actor.personId()), "enactment.not-yours"));
+                    List.of(proposed.proposer(), editor).contains(actor.personId()), "release.not-proposer"));
             tx.recordStep(proposed, State.WITHDRAWN, "");
         });
     }
@@ -154,7 +154,7 @@ public final class DefaultReleaseService implements ReleaseService {
     @Override
     public void revoke(Actor actor, String id, String reason) {
         update(actor, id, State.APPROVED, (tx, stored) -> {
-            requireNone(blockUnless(stored.due().orElseThrow().isAfter(tx.now()), "enactment.date-come"));
+            requireNone(blockUnless(stored.due().orElseThrow().isAfter(tx.now()), "release.date-reached"));
             tx.recordStep(stored.release(), State.REVOKED, reasonValidator.apply(reason));
             tx.setDraftState(stored.release(), DraftService.State.OPEN);
         });

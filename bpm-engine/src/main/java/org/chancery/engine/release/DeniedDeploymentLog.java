@@ -45,7 +45,7 @@ public final class DeniedDeploymentLog {
     private static final Set<String> AUTHORIZATION_ERRORS = Set.of(
             "workbench.analysts-only",
             "model.deploy-not-permitted",
-            "enactment.same-person",
+            "release.same-person",
             ReleaseOnlyDeploymentGuard.ERROR_CODE);
 
     /** The monitored commands. The first argument of each is the actor. */

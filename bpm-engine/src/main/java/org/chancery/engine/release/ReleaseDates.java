@@ -42,14 +42,14 @@ record ReleaseDates(ZoneId zone) {
     void validate(Terms terms, Instant now) {
         LocalDate today = LocalDate.ofInstant(now, zone);
         if (terms.effective().filter(day -> !isWithinRangeAfter(today, day)).isPresent()) {
-            throw invalid("effective", "enactment.effective-day");
+            throw invalid("effective", "release.effective-day");
         }
         LocalDate first = terms.effective().orElse(today);
         boolean valid = terms.rule() == MigrationPolicy.CUT_OVER
                 ? terms.cutOver().filter(day -> isWithinRangeAfter(first, day)).isPresent()
                 : terms.cutOver().isEmpty();
         if (!valid) {
-            throw invalid("cutOver", "enactment.cut-over-day");
+            throw invalid("cutOver", "release.cut-over-day");
         }
     }
 

@@ -13,7 +13,7 @@ import org.operaton.bpm.engine.impl.persistence.entity.DeploymentEntity;
 public final class ReleaseOnlyDeploymentGuard implements Deployer {
 
     /** The code of the rejection. */
-    public static final String ERROR_CODE = "enactment.two-persons";
+    public static final String ERROR_CODE = "release.approval-required";
 
     private static final ThreadLocal<Boolean> IN_RELEASE = ThreadLocal.withInitial(() -> false);
 

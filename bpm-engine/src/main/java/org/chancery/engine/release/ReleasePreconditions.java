@@ -56,14 +56,14 @@ record ReleasePreconditions(
         List<Blocker> found = new ArrayList<>();
         checkDraft(draft, evidence).ifPresent(found::add);
         if (!files.hash().equals(evidence.files())) {
-            found.add(blocker("enactment.other-files"));
+            found.add(blocker("release.other-files"));
         }
         Stream.of(State.PROPOSED, State.APPROVED)
                 .flatMap(state -> repository.findByServiceAndState(draft.service(), state).stream())
                 .forEach(other -> found.add(new Blocker(
-                        "enactment.pending", Map.of("title", other.release().title()))));
+                        "release.pending", Map.of("title", other.release().title()))));
         if (evidence.errors() > 0) {
-            found.add(new Blocker("enactment.errors", Map.of("count", evidence.errors())));
+            found.add(new Blocker("release.errors", Map.of("count", evidence.errors())));
         } else {
             checkFiles(repository.connection(), draft.service(), draft.base(), files)
                     .ifPresent(found::add);
@@ -73,10 +73,10 @@ record ReleasePreconditions(
         notPassed.removeAll(scenarios.sharedFiles(files));
         notPassed.removeIf(file -> evidence.scenarios().getOrDefault(file, false));
         if (!notPassed.isEmpty() && evidence.errors() == 0) {
-            found.add(new Blocker("enactment.scenarios", Map.of("count", notPassed.size())));
+            found.add(new Blocker("release.scenarios", Map.of("count", notPassed.size())));
         }
         if (draft.base().map(models::files).map(ModelFiles::hash).equals(Optional.of(files.hash()))) {
-            found.add(blocker("enactment.unchanged"));
+            found.add(blocker("release.unchanged"));
         }
         return found;
     }
@@ -87,7 +87,7 @@ record ReleasePreconditions(
         return checkState(proposed, State.PROPOSED)
                 .or(() -> checkIndependentApprover(connection, actor, proposed))
                 .or(() -> checkDraft(new DraftRepository(connection).get(proposed.draft()), evidence))
-                .or(() -> blockUnless(!dates.havePassed(proposed.terms(), now), "enactment.date-passed"))
+                .or(() -> blockUnless(!dates.havePassed(proposed.terms(), now), "release.date-passed"))
                 .or(() -> checkFiles(
                         connection,
                         proposed.service(),
@@ -97,7 +97,7 @@ record ReleasePreconditions(
     }
 
     static Optional<Blocker> checkState(Release release, State expected) {
-        return blockUnless(release.state() == expected, "enactment.decided");
+        return blockUnless(release.state() == expected, "release.decided");
     }
 
     /** Excludes the proposer and the author of any revision, even later ones. */
@@ -109,18 +109,18 @@ record ReleasePreconditions(
     }
 
     private static Optional<Blocker> checkDraft(Draft draft, Evidence evidence) {
-        return blockUnless(draft.state() == DraftService.State.OPEN, "enactment.draft-closed")
-                .or(() -> blockUnless(draft.latestRevision().equals(evidence.revision()), "enactment.draft-changed"));
+        return blockUnless(draft.state() == DraftService.State.OPEN, "release.draft-closed")
+                .or(() -> blockUnless(draft.latestRevision().equals(evidence.revision()), "release.draft-changed"));
     }
 
     /** Checks that the files replace their base version and nothing else. */
     Optional<Blocker> checkFiles(
             Connection connection, String service, Optional<ModelRevisionRef.DeployedVersion> base, ModelFiles files) {
-        return blockUnless(DeploymentHistory.findLatest(connection, service).equals(base), "enactment.base-replaced")
-                .or(() -> blockUnless(DeploymentHistory.processKeys(files).contains(service), "enactment.no-process"))
+        return blockUnless(DeploymentHistory.findLatest(connection, service).equals(base), "release.base-replaced")
+                .or(() -> blockUnless(DeploymentHistory.processKeys(files).contains(service), "release.no-process"))
                 .or(() -> history.findConflictingKeys(connection, base, files).stream()
                         .findFirst()
-                        .map(key -> new Blocker("enactment.foreign", Map.of("key", key))));
+                        .map(key -> new Blocker("release.other-service", Map.of("key", key))));
     }
 
     /**
@@ -131,22 +131,22 @@ record ReleasePreconditions(
             ReleaseRepository repository, ModelRevisionRef.DraftRevision revision, Terms terms, Instant now) {
         Draft draft = new DraftRepository(repository.connection()).get(revision.draft());
         if (terms.rule() == MigrationPolicy.KEEP) {
-            return blockUnless(terms.renamed().isEmpty(), "enactment.mapping-unused");
+            return blockUnless(terms.renamed().isEmpty(), "release.mapping-unused");
         }
         Instant migration = dates.migrationAt(terms, now).orElseThrow();
         boolean overtakes = repository.findByServiceAndState(draft.service(), State.IN_FORCE).stream()
                 .map(StoredRelease::migration)
                 .flatMap(Optional::stream)
                 .anyMatch(earlier -> earlier.isAfter(now) && !earlier.isBefore(migration));
-        return blockUnless(draft.base().isPresent(), "enactment.no-cases")
-                .or(() -> blockUnless(!overtakes, "enactment.cut-over-pending"))
+        return blockUnless(draft.base().isPresent(), "release.no-cases")
+                .or(() -> blockUnless(!overtakes, "release.cut-over-pending"))
                 .or(() ->
-                        blockUnless(terms.renamed().toString().length() < MAX_MAPPING_LENGTH, "enactment.mapping-long"))
+                        blockUnless(terms.renamed().toString().length() < MAX_MAPPING_LENGTH, "release.mapping-long"))
                 .or(() -> mappings(repository.connection(), revision, terms.renamed()).stream()
                         .filter(mapping -> terms.rule() == MigrationPolicy.MIGRATE && mapping.cases() > 0)
                         .filter(mapping -> mapping.obstacle().isPresent())
                         .findFirst()
-                        .map(mapping -> new Blocker("enactment.mapping", Map.of("element", mapping.element()))));
+                        .map(mapping -> new Blocker("release.mapping", Map.of("element", mapping.element()))));
     }
 
     List<Mapping> mappings(
@@ -163,7 +163,7 @@ record ReleasePreconditions(
     }
 
     private static ProcessMetadata structureOf(ModelFiles files, String service) {
-        return ProcessMetadata.of(files, service).orElseThrow(() -> new NotPermitted("enactment.no-process", Map.of()));
+        return ProcessMetadata.of(files, service).orElseThrow(() -> new NotPermitted("release.no-process", Map.of()));
     }
 
     private Map<String, Long> activeCasesByElement(Connection main, ModelRevisionRef.DeployedVersion version) {

@@ -104,7 +104,7 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
                                 Set.of()),
                         id,
                         State.APPROVED)
-                .orElseThrow(() -> new EngineException.NotPermitted("enactment.not-in-ledger", Map.of()));
+                .orElseThrow(() -> new EngineException.NotPermitted("release.not-in-ledger", Map.of()));
     }
 
     void insert(String id, String service, Terms terms, Evidence evidence) {

@@ -141,7 +141,7 @@ public final class ScheduledDeployer {
                 Instant due = stored.due().orElseThrow();
                 ModelFiles files = files(tx, approved);
                 ReleasePreconditions.requireNone(ReleasePreconditions.blockUnless(
-                                ReleaseTransitions.isApproved(ledger, approved, files, due), "enactment.not-in-ledger")
+                                ReleaseTransitions.isApproved(ledger, approved, files, due), "release.not-in-ledger")
                         .or(() ->
                                 preconditions.checkFiles(tx.connection(), approved.service(), approved.base(), files)));
                 deploy(tx, approved, due);

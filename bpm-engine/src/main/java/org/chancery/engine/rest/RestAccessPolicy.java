@@ -102,9 +102,9 @@ public final class RestAccessPolicy {
             deny(
                     "history/(.*/)?(delete|delete-async|set-removal-time|set-annotation|clear-annotation)",
                     "rest.history"),
-            deny("(migration|modification)(/.*)?", "rest.surgery"),
-            deny("process-instance/" + ID + "/(modification|modification-async|suspended)", "rest.surgery"),
-            deny("process-definition/" + ID + "/(restart|restart-async|suspended)", "rest.surgery"),
+            deny("(migration|modification)(/.*)?", "rest.modification"),
+            deny("process-instance/" + ID + "/(modification|modification-async|suspended)", "rest.modification"),
+            deny("process-definition/" + ID + "/(restart|restart-async|suspended)", "rest.modification"),
             deny("process-definition/(?!key/)" + ID + "/(start|submit-form)", "rest.start-by-key"),
             deny("batch(/.*)?", "rest.batch"),
             deny(".*-async(-.*)?", "rest.batch"),

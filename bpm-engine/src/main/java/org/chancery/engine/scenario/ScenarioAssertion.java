@@ -152,7 +152,7 @@ public record ScenarioAssertion(Line line, ScenarioCase actual, ScenarioTimeForm
     private void assertEnded() {
         CaseService.View view = actual.view();
         if (view.summary().ended().isEmpty()) {
-            throw new ScenarioStepException("scenario.goes-on", "at", view.tokens());
+            throw new ScenarioStepException("scenario.not-ended", "at", view.tokens());
         }
     }
 }

@@ -112,7 +112,7 @@ public final class ScenarioDriver {
                 .filter(open -> open.element().equals(step))
                 .findFirst()
                 .orElseThrow(() -> currentCase().openSteps().contains(step)
-                        ? new ScenarioStepException("scenario.not-theirs", "step", step, "who", actorName)
+                        ? new ScenarioStepException("scenario.not-assignee", "step", step, "who", actorName)
                         : notOpen(step));
         tasks.complete(
                 actor,

@@ -76,7 +76,7 @@ public final class ScenarioStepException extends RuntimeException {
             case EngineException.Failed failed
             when failed.code().equals("failed") && failed.getCause() != null -> reasonsOf(failed.getCause());
             case EngineException rejection -> Stream.of(new Reason("", rejection.code(), rejection.details()));
-            default -> Stream.of(reason("scenario.engine-says", "text", String.valueOf(thrown.getMessage())));
+            default -> Stream.of(reason("scenario.engine-message", "text", String.valueOf(thrown.getMessage())));
         };
     }
 }

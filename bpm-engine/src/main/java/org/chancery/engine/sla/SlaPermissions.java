@@ -48,8 +48,8 @@ record SlaPermissions(Actor actor, Set<String> groups, String applicant, Optiona
     Optional<EngineException> checkPause(SlaPolicy.PauseReason reason) {
         return checkPause()
                 .or(() -> rejectUnless(
-                        reason != null && history().policy().grounds().containsKey(reason), "clock.ground"))
-                .or(() -> rejectUnless(history().unusedPauseReasons().contains(reason), "clock.ground-used"));
+                        reason != null && history().policy().grounds().containsKey(reason), "clock.invalid-reason"))
+                .or(() -> rejectUnless(history().unusedPauseReasons().contains(reason), "clock.reason-used"));
     }
 
     private Optional<EngineException> checkPause() {

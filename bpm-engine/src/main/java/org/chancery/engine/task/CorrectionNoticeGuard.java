@@ -26,7 +26,7 @@ final class CorrectionNoticeGuard implements ExecutionListener {
         String caseKey = CaseLock.acquire(execution);
         List<Round> rounds = findRounds(caseKey);
         if (rounds.stream().anyMatch(round -> !round.answered())) {
-            throw new NotPermitted("case.second-notice", Map.of());
+            throw new NotPermitted("case.second-correction-notice", Map.of());
         }
         int round = rounds.size() + 1;
         Jdbc.update(

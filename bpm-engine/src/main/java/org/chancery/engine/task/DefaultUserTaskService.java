@@ -278,7 +278,7 @@ public final class DefaultUserTaskService implements UserTaskService {
                                 actor, UserTaskGuard.assignmentOf(task), caseOf(connection, task)))
                         .map(TaskEntity::getAssignee)
                         .filter(assignee -> !assignee.equals(actor.personId()))
-                        .map(assignee -> new AlreadyDone("task.held", Map.of("by", assignee))));
+                        .map(assignee -> new AlreadyDone("task.already-assigned", Map.of("by", assignee))));
     }
 
     private Optional<AlreadyDone> findCompletion(Connection connection, String taskId, Actor actor) {

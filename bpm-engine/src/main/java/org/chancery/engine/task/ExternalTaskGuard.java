@@ -27,7 +27,7 @@ record ExternalTaskGuard(String element) implements ExecutionListener {
         if (person.isPresent()) {
             separation.onStepCompleted(element, person.get(), person.get());
         } else if (separation.appliesTo(element)) {
-            throw new NotPermitted("task.nobody-acts", Map.of());
+            throw new NotPermitted("task.no-actor", Map.of());
         }
     }
 }

@@ -61,7 +61,7 @@ final class SeparationOfDutiesCheck {
             throw new NotPermitted("task.four-eyes", Map.of());
         }
         if (excludes(element, onBehalfOf)) {
-            throw new NotPermitted("task.four-eyes-deputy", Map.of());
+            throw new NotPermitted("task.four-eyes-substitute", Map.of());
         }
     }
 
@@ -81,7 +81,7 @@ final class SeparationOfDutiesCheck {
         ActorContext.current().map(Actor::personId).ifPresent(person -> {
             String caseKey = CaseLock.acquire(execution);
             if (involvementsOf(person).anyMatch(involvement -> separated.contains(involvement.step()))) {
-                throw new NotPermitted("task.four-eyes-course", Map.of());
+                throw new NotPermitted("task.four-eyes-modification", Map.of());
             }
             // record it even if no steps are separated yet, because the target version may separate some
             record(caseKey, new Involvement(new ProcessStepRef(process, INTERVENTION), person));

@@ -39,7 +39,7 @@ final class UserTaskGuard implements TaskListener {
         TaskEntity entity = (TaskEntity) task;
         Optional<Actor> actor = ActorContext.current();
         if (EVENTNAME_COMPLETE.equals(task.getEventName())) {
-            checkCompletion(entity, actor.orElseThrow(() -> new NotPermitted("task.nobody-acts", Map.of())));
+            checkCompletion(entity, actor.orElseThrow(() -> new NotPermitted("task.no-actor", Map.of())));
         } else {
             actor.ifPresent(user -> checkAssignment(entity, user));
         }
@@ -141,6 +141,6 @@ final class UserTaskGuard implements TaskListener {
     }
 
     static AlreadyDone alreadyClaimed(String assignee) {
-        return new AlreadyDone("task.held", Map.of("by", assignee));
+        return new AlreadyDone("task.already-assigned", Map.of("by", assignee));
     }
 }

@@ -162,13 +162,13 @@ public final class UserTaskPermissions {
         return ActorAuthority.qualifies(ActorAuthority.workScopeOf(colleague, Set.of()), assignment, file)
                         && findAccessVeto(colleague.account()).isEmpty()
                 ? validateAssignee(colleague.personId())
-                : Optional.of(new NotPermitted("task.colleague-unfit", Map.of()));
+                : Optional.of(new NotPermitted("task.assignee-ineligible", Map.of()));
     }
 
     /** Checks only separation of duties, which needs no staff record. */
     Optional<NotPermitted> validateAssignee(String personId) {
         return isExcluded(personId)
-                ? Optional.of(new NotPermitted("task.colleague-barred", Map.of()))
+                ? Optional.of(new NotPermitted("task.assignee-four-eyes", Map.of()))
                 : Optional.empty();
     }
 }

@@ -38,7 +38,7 @@ public final class WorkerPermissions {
      */
     public void requireAllJurisdictions() {
         if (!workScope.jurisdictions().isEmpty()) {
-            throw new NotPermitted("task.worker-confined", Map.of());
+            throw new NotPermitted("task.worker-restricted", Map.of());
         }
     }
 

@@ -58,20 +58,20 @@ class ModificationRulesTest {
             approve late print | print              | join       | allowed
             approve late print | print              | issue      | out-of-reach issue
             approve late print | approve            | join       | out-of-reach join
-            approve late print | approve            |            | passes-duty approve
+            approve late print | approve            |            | skips-required-step approve
             approve late print | approve            | approve    | allowed
-            approve late print | late               |            | passes-duty late
+            approve late print | late               |            | skips-required-step late
             approve late print | late               | over       | out-of-reach over
-            approve late print | print              |            | strands join
-            approve late print | approve print      | check      | doubles late
+            approve late print | print              |            | blocks-join join
+            approve late print | approve print      | check      | duplicate-execution late
             approve late print | approve late print | check      | allowed
-            approve join late  |                    | print      | doubles join
+            approve join late  |                    | print      | duplicate-execution join
             approve join late  | join               | print      | allowed
             approve join late  |                    | notify     | allowed
-            approve join late  |                    | approve    | doubles approve
+            approve join late  |                    | approve    | duplicate-execution approve
             issue              | issue              | check      | allowed
-            issue              | issue              | print      | doubles join
-            issue              | issue              | check fork | doubles fork
+            issue              | issue              | print      | duplicate-execution join
+            issue              | issue              | check fork | duplicate-execution fork
             issue notify       | notify             |            | allowed
             issue notify       | check              |            | no-move
             issue              | issue              | start      | out-of-reach start

@@ -232,7 +232,7 @@ class BacktestServiceTest {
         synchronized (fixture.ledger) { // blocks leaf reads
             runs = List.of(backtests.start(ANALYST, request), backtests.start(ANALYST, request));
             assertRejected("backtest.busy", () -> backtests.start(ANALYST, request));
-            assertRejected("backtest.of-another", () -> backtests.cancel(AUDITOR, runs.getFirst()));
+            assertRejected("backtest.not-owner", () -> backtests.cancel(AUDITOR, runs.getFirst()));
             runs.forEach(run -> backtests.cancel(ANALYST, run));
         }
         assertThat(runs).map(fixture::awaitFinished).allSatisfy(run -> {

@@ -72,13 +72,13 @@ class ServiceTaskFailureTest {
         try (Engine engine = start("")) {
             assertThatThrownBy(() -> engine.cases().start(FOUNDER, "failing", Map.of("company", "x"), "a"))
                     .isInstanceOfSatisfying(EngineException.Failed.class, failed -> {
-                        assertThat(failed.code()).isEqualTo("work-failed");
+                        assertThat(failed.code()).isEqualTo("service-task-failed");
                         assertThat(failed.details()).isEmpty();
                         assertThat(failed)
                                 .as("for the log")
-                                .hasStackTraceContaining("work-failed: IllegalArgumentException");
+                                .hasStackTraceContaining("service-task-failed: IllegalArgumentException");
                     })
-                    .hasMessage("work-failed");
+                    .hasMessage("service-task-failed");
         }
     }
 
@@ -100,7 +100,7 @@ class ServiceTaskFailureTest {
                             .map(log -> String.valueOf(log.getJobExceptionMessage()))
                             .collect(Collectors.joining());
             assertThat(stored)
-                    .contains("work-failed: IllegalArgumentException", "ServiceTaskFailureTest")
+                    .contains("service-task-failed: IllegalArgumentException", "ServiceTaskFailureTest")
                     .doesNotContain(SECRET);
             assertThat(EngineNode.auditStopped(stopAndGetDatabase(engine), ledger, keys))
                     .isInstanceOfSatisfying(

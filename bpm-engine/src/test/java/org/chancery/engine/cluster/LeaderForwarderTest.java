@@ -296,7 +296,7 @@ class LeaderForwarderTest {
         UserTaskService reading = (UserTaskService) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {UserTaskService.class}, (proxy, method, args) -> {
                     if (heldByAnother) {
-                        throw new EngineException.AlreadyDone("task.held", Map.of());
+                        throw new EngineException.AlreadyDone("task.already-assigned", Map.of());
                     }
                     return null;
                 });

@@ -137,7 +137,7 @@ class DecisionTableCheckerTest {
                 + decisionRequiring("c", "a")
                 + decisionRequiring("d", "gone"));
         assertThat(codes(DecisionTableBuilder.check(file)))
-                .containsExactly("error a table.circle", "error b table.circle", "error d table.requirement");
+                .containsExactly("error a table.cycle", "error b table.cycle", "error d table.requirement");
     }
 
     @Test

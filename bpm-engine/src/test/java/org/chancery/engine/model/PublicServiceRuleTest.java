@@ -137,7 +137,7 @@ class PublicServiceRuleTest {
                 .containsExactly("end service.no-status");
         String tangle = "<subProcess id='sub'>" + repeat(1_500, "<endEvent id='e#'/>") + "</subProcess>"
                 + repeat(1_500, "<sequenceFlow id='f#' sourceRef='sub' targetRef='end'/>");
-        assertThat(findings(tangle, "start clock grant sub")).containsExactly("p service.too-intricate");
+        assertThat(findings(tangle, "start clock grant sub")).containsExactly("p service.too-complex");
     }
 
     @Test

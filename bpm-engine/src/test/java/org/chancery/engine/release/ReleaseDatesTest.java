@@ -24,6 +24,6 @@ class ReleaseDatesTest {
 
         assertThat(shanghai.effectiveAt(monday, Instant.EPOCH)).isEqualTo(midnight);
         shanghai.validate(monday, midnight.minusMillis(1));
-        assertThatThrownBy(() -> shanghai.validate(monday, midnight)).hasMessageContaining("enactment.effective-day");
+        assertThatThrownBy(() -> shanghai.validate(monday, midnight)).hasMessageContaining("release.effective-day");
     }
 }

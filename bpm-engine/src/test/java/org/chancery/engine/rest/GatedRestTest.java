@@ -57,7 +57,7 @@ class GatedRestTest {
     }
 
     /** Stored instead of the worker's error message, for every entry point. */
-    private static final String WITHHELD = "work-failed: reported by its worker, whose log holds the cause";
+    private static final String WITHHELD = "service-task-failed: reported by its worker, whose log holds the cause";
 
     @Test
     void writeIsOneRecordThatNamesWhoActed() throws Exception {

@@ -109,7 +109,7 @@ class SeparationOfDutiesRestTest {
                     "cashier",
                     "/external-task/" + fixture.externalTask(south.getFirst()) + "/lock",
                     LOCK);
-            assertRejected("task.worker-confined", "cashier", "/signal", "{\"name\":\"amr-stop\"}");
+            assertRejected("task.worker-restricted", "cashier", "/signal", "{\"name\":\"amr-stop\"}");
 
             fixture.organisation.assignPosition(ADMIN, "p-cashier", "desk", true);
             assertRejected(

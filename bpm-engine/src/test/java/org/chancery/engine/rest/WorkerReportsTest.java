@@ -169,7 +169,7 @@ class WorkerReportsTest {
             stored.append(new String(leaf.publicPart(), StandardCharsets.UTF_8));
         }
         assertThat(stored.toString())
-                .contains("work-failed: reported by its worker")
+                .contains("service-task-failed: reported by its worker")
                 .doesNotContain(SECRET);
         engine.close();
         OfflineAuditResult audit =

@@ -176,9 +176,9 @@ class ScenarioServiceTest {
             overlapping: look sign                | no-overlap     | {}
             a clock runs                          | no-clock       | {}
             lok never happened                    | no-such-step   | {step=lok}
-            the case has ended                    | goes-on        | {at=look}
+            the case has ended                    | not-ended      | {at=look}
             market does sign                      | not-open       | {open=look, step=sign}
-            bank does look                        | not-theirs     | {step=look, who=bank}
+            bank does look                        | not-assignee   | {step=look, who=bank}
             it is 2090-02-01 09:00                | clock-back     | {now=2090-03-01 09:00}
             it is 2090-02-30 09:00                | moment         | {text=2090-02-30 09:00}
             back to case 2                        | no-such-case   | {cases=1}

@@ -63,8 +63,8 @@ class BusinessRegistrationSlaIT extends BusinessRegistrationSlaFixture {
                 () -> sla().pause(actor("p-founder", "amr", Role.CLERK), number, PauseReason.HEARING));
         assertRejected("not-found", () -> sla().status(actor("p-tax", "tax", Role.CLERK), number));
         assertRejected("not-found", () -> sla().waitState(actor("p-other", "public", Role.APPLICANT), number));
-        assertRejected("clock.ground", () -> sla().pause(LI, number, null));
-        assertRejected("clock.ground", () -> sla().pause(LI, number, PauseReason.TENDER));
+        assertRejected("clock.invalid-reason", () -> sla().pause(LI, number, null));
+        assertRejected("clock.invalid-reason", () -> sla().pause(LI, number, PauseReason.TENDER));
         assertRejected("clock.running", () -> sla().resume(LI, number));
         assertRejected("clock.supervisors-extend", () -> sla().extend(LI, number));
         assertThat(slaStatus(number).allowedActions())
@@ -72,7 +72,7 @@ class BusinessRegistrationSlaIT extends BusinessRegistrationSlaFixture {
         RETRY.run(() -> sla().pause(LI, number, PauseReason.HEARING));
         assertRejected("clock.other-office", () -> sla().resume(FOUNDER, number));
         RETRY.run(() -> sla().resume(LI, number));
-        assertRejected("clock.ground-used", () -> sla().pause(LI, number, PauseReason.HEARING));
+        assertRejected("clock.reason-used", () -> sla().pause(LI, number, PauseReason.HEARING));
         RETRY.run(() -> sla().extend(HEAD, number));
         assertRejected("clock.extended", () -> sla().extend(HEAD, number));
         String other = submit("03-13 09:30");

@@ -85,10 +85,10 @@ class OperatorInterventionLimitsIT {
         List<String> all = caseState().tokens();
         List<String> branches =
                 all.stream().filter(token -> !token.endsWith("Ended")).toList();
-        assertRejected("operation.carried-out", () -> operations.restart(OPERATOR, number(), all, REASON));
+        assertRejected("operation.already-executed", () -> operations.restart(OPERATOR, number(), all, REASON));
         for (String back : List.of("register", "issue")) {
             assertRejected(
-                    "operation.carried-out",
+                    "operation.already-executed",
                     () -> operations.modify(
                             OPERATOR, number(), new Modification(all, branches, List.of(back)), REASON));
         }

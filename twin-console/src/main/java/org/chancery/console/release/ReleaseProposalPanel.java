@@ -174,7 +174,7 @@ class ReleaseProposalPanel extends Div {
             actions.add(new Paragraph(actionButton(
                     "enactment-withdraw", getTranslation("enact.withdraw"), () -> releases.withdraw(actor, id))));
         }
-        if (obstacle.filter(explanation -> explanation.code().equals("enactment.same-person"))
+        if (obstacle.filter(explanation -> explanation.code().equals("release.same-person"))
                 .isEmpty()) {
             actions.add(actionWithReason(
                     "enactment-return",

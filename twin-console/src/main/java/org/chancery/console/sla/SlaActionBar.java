@@ -73,7 +73,7 @@ class SlaActionBar extends Div {
                                 .filter(one -> one.name().equals(reason.value()))
                                 .findFirst()
                                 .orElseThrow(
-                                        () -> new EngineException.InvalidInput("ground", "clock.ground", Map.of())));
+                                        () -> new EngineException.InvalidInput("ground", "clock.invalid-reason", Map.of())));
         return new Div(reason, Widgets.muted(getTranslation("clock.pause.hint")), button("clock.pause", pause));
     }
 

@@ -95,7 +95,7 @@ class ApiExceptionHandlerTest {
                 new EngineException.UnknownOutcome(record, null),
                 new EngineException.NotFound("case", "1"),
                 new EngineException.NotPermitted("task.other-department", Map.of("group", "tax")),
-                new EngineException.AlreadyDone("task.held", Map.of("by", "p-1")),
+                new EngineException.AlreadyDone("task.already-assigned", Map.of("by", "p-1")),
                 new EngineException.InvalidInput(List.of()),
                 new EngineException.ModelRefused(List.of()),
                 new EngineException.Failed("x", null))) {

@@ -21,7 +21,7 @@ final class ActivityLintRule {
     static void check(BpmnScope scope, LintReport report) {
         for (BpmnNode node : scope.nodes()) {
             if (AUTOMATED_TASKS.contains(node.kind()) && !hasImplementation(node.element())) {
-                report.add(node, "unrunnable.no-work");
+                report.add(node, "unrunnable.no-implementation");
             } else if (node.is("task") || node.is("manualTask")) {
                 report.add(node, "advice.passed-through");
             } else if (node.is("adHocSubProcess")) {

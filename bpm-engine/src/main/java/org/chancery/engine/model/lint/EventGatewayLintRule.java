@@ -16,24 +16,24 @@ final class EventGatewayLintRule {
             gateway.targets().forEach(target -> check(target, report));
             if (gateway.targets().anyMatch(target -> target.is("receiveTask"))
                     && gateway.targets().anyMatch(target -> target.hasTrigger("message"))) {
-                report.add(gateway, "bpmn.race-mixed");
+                report.add(gateway, "bpmn.event-gateway-mixed");
             }
             if (gateway.attribute("eventGatewayType").equals("Parallel") && !gateway.isTrue("instantiate")) {
-                report.add(gateway, "bpmn.race-parallel");
+                report.add(gateway, "bpmn.event-gateway-parallel");
             }
         });
     }
 
     private static void check(BpmnNode target, LintReport report) {
         if (target.is("receiveTask")) {
-            report.add(target, target.boundaryEvents().isEmpty() ? "unrunnable.race-task" : "bpmn.race-boundary");
+            report.add(target, target.boundaryEvents().isEmpty() ? "unrunnable.event-gateway-receive-task" : "bpmn.event-gateway-boundary");
         } else if (!target.is("intermediateCatchEvent")
                 || !target.definitions().stream().map(BpmnNode::trigger).allMatch(ALLOWED_TRIGGERS::contains)) {
-            report.add(target, "bpmn.race-target");
+            report.add(target, "bpmn.event-gateway-target");
             return;
         }
         if (target.incoming().size() > 1) {
-            report.add(target, "bpmn.race-entered");
+            report.add(target, "bpmn.event-gateway-extra-incoming");
         }
     }
 }

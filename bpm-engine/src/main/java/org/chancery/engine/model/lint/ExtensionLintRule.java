@@ -83,7 +83,7 @@ final class ExtensionLintRule {
         if (isMapping
                 && !hasAnyAttribute(element, "variables", "businessKey")
                 && !(hasAnyAttribute(element, "source", "sourceExpression") && hasAnyAttribute(element, "target"))) {
-            report.add(element, "unrunnable.hands-on-nothing");
+            report.add(element, "unrunnable.incomplete-mapping");
         }
         if (isListener
                 && !hasAnyAttribute(element, "delegateExpression", "expression", "class")

@@ -24,7 +24,7 @@ final class GatewayLintRule {
             default -> true;
         };
         if (gateway.is("eventBasedGateway") && gateway.outgoing().size() == 1) {
-            report.add(gateway, "bpmn.race-of-one"); // §10.6.6
+            report.add(gateway, "bpmn.event-gateway-single-event"); // §10.6.6
         } else if (!joins && gateway.outgoing().size() == 1) {
             report.add(gateway, "bpmn.idle-gateway");
         } else if (!matchesDirection && !gateway.outgoing().isEmpty()) {

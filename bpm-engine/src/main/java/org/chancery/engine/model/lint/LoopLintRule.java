@@ -34,7 +34,7 @@ final class LoopLintRule {
         } else if (count.isPresent() && collection) {
             report.add(activity, "unrunnable.count-and-collection");
         } else if (!collection && (count.isEmpty() || item)) {
-            report.add(activity, "unrunnable.how-often");
+            report.add(activity, "unrunnable.no-cardinality");
         }
         count.filter(text -> !text.matches("\\d{1,9}") && !ExpressionSyntaxCheck.containsExpression(text))
                 .ifPresent(text -> report.add(loop, "unrunnable.count", text));

@@ -19,7 +19,7 @@ final class ProcessLintRule {
         file.processes()
                 .filter(process -> !BpmnDom.isExecutable(process))
                 .forEach(process -> report.add(
-                        process, file.hasExecutableProcess() ? "advice.only-drawn" : "unrunnable.not-executable"));
+                        process, file.hasExecutableProcess() ? "advice.not-executable" : "unrunnable.not-executable"));
         BpmnDom.children(file.root(), "import")
                 .forEach(at -> report.add(at, "unrunnable.import", at.getAttribute("location")));
         for (BpmnScope scope : file.scopes()) {

@@ -34,7 +34,7 @@ final class ReachabilityLintRule {
                     && !canEnd.contains(node)
                     && node.incoming().size() > 1) {
                 // a loop with a wait state can be ended externally; one without would never leave its transaction
-                report.add(node, canWait.contains(node) ? "advice.no-way-out" : "unrunnable.endless");
+                report.add(node, canWait.contains(node) ? "advice.no-path-to-end" : "unrunnable.endless");
             }
         }
     }

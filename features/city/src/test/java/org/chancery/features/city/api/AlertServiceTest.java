@@ -170,17 +170,17 @@ class AlertServiceTest {
     @Test
     void actionsRequireTheirRole() {
         String id = alerts.raise(TWIN, breach("urn:rights", 4));
-        assertRejected("alert.standing", () -> alerts.raise(TWIN, breach("urn:rights", 4)));
+        assertRejected("alert.already-active", () -> alerts.raise(TWIN, breach("urn:rights", 4)));
         assertRejected("alert.twin-only", () -> alerts.raise(WANG, breach("urn:other", 4)));
         assertRejected("alert.twin-only", () -> alerts.addMembers(WANG, id, List.of("urn:east")));
         assertRejected("alert.twin-only", () -> alerts.clear(WANG, id, true));
         assertRejected("alert.operators-only", () -> alerts.acknowledge(AUDITOR, id, ""));
         assertRejected("alert.operators-only", () -> alerts.openCase(AUDITOR, id, REASON));
-        assertRejected("city.watchers-only", () -> alerts.listActive(AMR_LI, Optional.empty()));
+        assertRejected("city.read-not-permitted", () -> alerts.listActive(AMR_LI, Optional.empty()));
         assertInvalid("alert.no-operator", () -> alerts.assign(WANG, id, AMR_LI.personId(), ""));
-        assertInvalid("deviation.ground-number", () -> alerts.assign(WANG, id, "zhao", "Call him on 13800138000"));
-        assertInvalid("deviation.ground-number", () -> alerts.acknowledge(WANG, id, "Call him on 13800138000"));
-        assertInvalid("deviation.ground-number", () -> alerts.escalate(WANG, id, "Call him on 13800138000"));
+        assertInvalid("deviation.reason-number", () -> alerts.assign(WANG, id, "zhao", "Call him on 13800138000"));
+        assertInvalid("deviation.reason-number", () -> alerts.acknowledge(WANG, id, "Call him on 13800138000"));
+        assertInvalid("deviation.reason-number", () -> alerts.escalate(WANG, id, "Call him on 13800138000"));
         assertInvalid("alert.silence-end", () -> alerts.silence(WANG, id, fromNow(Duration.ofDays(8)), REASON));
         assertThat(alerts.history(WANG, id)).hasSize(1);
     }

@@ -312,11 +312,11 @@ class CityCaseServiceTest {
         Map<String, Object> facts = Map.of("subject", METER);
 
         assertThatThrownBy(() -> cityCases.open(CITIZEN, "look", facts, "a"))
-                .hasFieldOrPropertyWithValue("code", "city.openers-only");
+                .hasFieldOrPropertyWithValue("code", "city.start-not-permitted");
         assertThatThrownBy(() -> cityCases.open(OPERATOR, "kiosk", facts, "b"))
                 .hasFieldOrPropertyWithValue("code", "city.not-ex-officio");
         assertThatThrownBy(() -> cityCases.cases(CITIZEN, Optional.empty()))
-                .hasFieldOrPropertyWithValue("code", "city.watchers-only");
+                .hasFieldOrPropertyWithValue("code", "city.read-not-permitted");
         assertThatThrownBy(() -> cityCases.open(
                         OPERATOR, "look", Map.of("subject", METER, "reason", "Mr Li rang from 13800138000"), "c"))
                 .isInstanceOf(EngineException.class);

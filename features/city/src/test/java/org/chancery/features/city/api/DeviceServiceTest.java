@@ -107,8 +107,8 @@ class DeviceServiceTest {
     @Test
     void rejectedCommandChangesNothing() {
         assertRejected("devices.administrators-only", () -> devices().issueKeys(OPERATOR, List.of("x1"), ""));
-        assertRejected("devices.revokers-only", () -> devices().revoke(AUDITOR, List.of("x1")));
-        assertRejected("devices.keepers-only", () -> devices().search(ANALYST, "", 0, 10));
+        assertRejected("devices.revoke-not-permitted", () -> devices().revoke(AUDITOR, List.of("x1")));
+        assertRejected("devices.read-not-permitted", () -> devices().search(ANALYST, "", 0, 10));
         assertRejected("devices.no-id", () -> devices().issueKeys(ADMIN, List.of("x1", "a/#"), ""));
         assertRejected("devices.no-gateway", () -> devices().issueKeys(ADMIN, List.of("x1"), "nowhere"));
         assertRejected("not-found", () -> devices().revoke(ADMIN, List.of("x1")));

@@ -185,7 +185,7 @@ class HouseholdServiceTest {
         currentKey(meter);
         String id = households().requestErasure(OFFICER, meter, 1, LegalBasis.CONSENT_WITHDRAWN);
         assertRejected(
-                "erasure.asked-already",
+                "erasure.already-requested",
                 () -> households().requestErasure(SECOND_OFFICER, meter, 1, LegalBasis.COURT_ORDER));
 
         households().declineErasure(SECOND_OFFICER, id);
@@ -216,8 +216,8 @@ class HouseholdServiceTest {
             assertRejected("households.twin-only", () -> households().currentKeys(person, Set.of(meter)));
             assertRejected("households.twin-only", () -> households().findKey(person, meter, 1));
         }
-        assertRejected("households.movers-only", () -> households().moveIn(AUDITOR, meter, 1));
-        assertRejected("households.keepers-only", () -> households().tenancies(ANALYST, meter));
+        assertRejected("households.move-not-permitted", () -> households().moveIn(AUDITOR, meter, 1));
+        assertRejected("households.read-not-permitted", () -> households().tenancies(ANALYST, meter));
         assertThat(erasure(id).state()).isEqualTo(State.REQUESTED);
     }
 

@@ -54,7 +54,7 @@ class DeviceEnrolmentForm extends Section {
 
     private Map<String, String> enrol(List<String> deviceIds, String gatewayId) {
         if (deviceIds.isEmpty() || deviceIds.size() > DeviceService.MAX_BATCH_SIZE) {
-            throw new NotPermitted("devices.how-many", Map.of("most", DeviceService.MAX_BATCH_SIZE));
+            throw new NotPermitted("devices.invalid-count", Map.of("most", DeviceService.MAX_BATCH_SIZE));
         }
         for (String id : deviceIds) {
             if (context.devices()

@@ -120,7 +120,7 @@ public final class DefaultAlertService implements AlertService {
         return record(twin, breach.subject(), Optional.empty(), recorder -> {
             Optional<AlertHistory> before = recorder.repository().findLatest(breach.rule(), breach.subject());
             if (before.filter(it -> it.state(recorder.now()) != State.CLEARED).isPresent()) {
-                throw new AlreadyDone("alert.standing", Map.of());
+                throw new AlreadyDone("alert.already-active", Map.of());
             }
             recorder.repository().insert(recorder.alert(), breach, recorder.now());
             recorder.repository()

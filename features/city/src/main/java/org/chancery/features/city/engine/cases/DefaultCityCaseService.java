@@ -60,7 +60,7 @@ public final class DefaultCityCaseService implements CityCaseService {
 
     @Override
     public String open(Actor actor, String service, Map<String, Object> facts, String key) {
-        actor.requireRole("city.openers-only", Actor.Role.CITY_OPERATOR);
+        actor.requireRole("city.start-not-permitted", Actor.Role.CITY_OPERATOR);
         if (facts.get("reason") instanceof String reason && !reason.isEmpty()) {
             reasonValidator.apply(reason); // it is stored in a table that erasure does not cover
         }

@@ -85,7 +85,7 @@ public final class DefaultDeviceService implements DeviceService {
 
     @Override
     public void revoke(Actor actor, List<String> ids) {
-        actor.requireRole("devices.revokers-only", Role.ADMINISTRATOR, Role.CITY_OPERATOR);
+        actor.requireRole("devices.revoke-not-permitted", Role.ADMINISTRATOR, Role.CITY_OPERATOR);
         SortedSet<String> sortedIds = validateIds(ids);
         execute(actor, connection -> {
             DeviceRepository repository = new DeviceRepository(connection);
@@ -171,7 +171,7 @@ public final class DefaultDeviceService implements DeviceService {
 
     private static SortedSet<String> validateIds(List<String> ids) {
         if (ids.isEmpty() || ids.size() > MAX_BATCH_SIZE) {
-            throw new NotPermitted("devices.how-many", Map.of("most", MAX_BATCH_SIZE));
+            throw new NotPermitted("devices.invalid-count", Map.of("most", MAX_BATCH_SIZE));
         }
         for (String id : ids) {
             if (!ID.matcher(id).matches()) {
@@ -201,6 +201,6 @@ public final class DefaultDeviceService implements DeviceService {
     }
 
     private static void requireReadAccess(Actor actor) {
-        actor.requireRole("devices.keepers-only", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.AUDITOR);
+        actor.requireRole("devices.read-not-permitted", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.AUDITOR);
     }
 }

@@ -82,7 +82,7 @@ public final class DefaultHouseholdService implements HouseholdService {
     @Override
     public List<Tenancy> tenancies(Actor actor, String device) {
         actor.requireRole(
-                "households.keepers-only", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.AUDITOR, Role.DATA_OFFICER);
+                "households.read-not-permitted", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.AUDITOR, Role.DATA_OFFICER);
         return transactions.run(connection -> tenancies(connection, device, actor.hasRole(Role.DATA_OFFICER)));
     }
 
@@ -118,7 +118,7 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     @Override
     public void moveIn(Actor actor, String device, int ending) {
-        actor.requireRole("households.movers-only", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.DATA_OFFICER);
+        actor.requireRole("households.move-not-permitted", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.DATA_OFFICER);
         runAs(actor, connection -> {
             List<Tenancy> all = tenancies(connection, device, false);
             if (!requireTenancy(all, ending).equals(all.getFirst())) {
@@ -148,7 +148,7 @@ public final class DefaultHouseholdService implements HouseholdService {
                 throw new AlreadyDone("erasure.done-already", Map.of());
             }
             if (target.erasure().isPresent()) {
-                throw new AlreadyDone("erasure.asked-already", Map.of());
+                throw new AlreadyDone("erasure.already-requested", Map.of());
             }
             new TenancyErasureRepository(connection)
                     .insertRequest(id, device, tenancy, reason, actor.personId(), clock.instant(), salt);
