@@ -44,8 +44,8 @@ import org.springframework.security.crypto.password.PasswordEncoder;
 class ConsoleConfiguration {
 
     @Bean
-    AccountStore accounts(DataDirectory folder, PasswordEncoder encoder, Environment environment) {
-        AccountStore accounts = new AccountStore(folder.path());
+    AccountStore accounts(DataDirectory dataDirectory, PasswordEncoder encoder, Environment environment) {
+        AccountStore accounts = new AccountStore(dataDirectory.path());
         if (environment.acceptsProfiles(Profiles.of("demo"))) {
             DemoAccounts.createMissing(accounts, encoder);
         }
@@ -53,98 +53,98 @@ class ConsoleConfiguration {
     }
 
     @Bean
-    DisplayNameResolver people(AccountStore accounts, ShardedEngine engine) {
+    DisplayNameResolver displayNameResolver(AccountStore accounts, ShardedEngine engine) {
         return new DisplayNameResolver(accounts, engine::isErased);
     }
 
     @Bean
-    ErasedNameCleaner erasedNames(AccountStore accounts, ShardedEngine engine) {
+    ErasedNameCleaner erasedNameCleaner(AccountStore accounts, ShardedEngine engine) {
         return new ErasedNameCleaner(accounts, engine::isErased);
     }
 
     @Bean
-    MessageBundles texts() {
+    MessageBundles messageBundles() {
         return new MessageBundles(MessageBundles.installed());
     }
 
     @Bean
-    WorkbenchContext bench(
+    WorkbenchContext workbenchContext(
             Engine engine,
             MessageBundles texts,
             ModelTextCache models,
-            ErrorMessages refusals,
-            DisplayNameResolver people,
+            ErrorMessages errorMessages,
+            DisplayNameResolver displayNames,
             DateTimeFormats time,
-            UiChangeBroadcaster live) {
-        return new WorkbenchContext(engine, texts, models, refusals, people, time, live);
+            UiChangeBroadcaster broadcaster) {
+        return new WorkbenchContext(engine, texts, models, errorMessages, displayNames, time, broadcaster);
     }
 
     @Bean
-    NewServiceTemplate beginning() {
+    NewServiceTemplate newServiceTemplate() {
         return StarterServiceTemplate::files;
     }
 
     @Bean
-    PasswordReauthenticator reassurance(AuthenticationManager passwords) {
+    PasswordReauthenticator passwordReauthenticator(AuthenticationManager passwords) {
         return new PasswordReauthenticator(passwords);
     }
 
     @Bean
-    DateTimeFormats officeTime(ChanceryProperties properties) {
+    DateTimeFormats dateTimeFormats(ChanceryProperties properties) {
         return new DateTimeFormats(properties.zone());
     }
 
     @Bean
-    ErrorMessages refusals(MessageBundles texts, DisplayNameResolver people, DateTimeFormats time) {
-        return new ErrorMessages(texts, people, time);
+    ErrorMessages errorMessages(MessageBundles texts, DisplayNameResolver displayNames, DateTimeFormats time) {
+        return new ErrorMessages(texts, displayNames, time);
     }
 
     @Bean
-    ErasureFormatter erasureWords(MessageBundles texts, DisplayNameResolver people, DateTimeFormats time) {
-        return new ErasureFormatter(texts, people, time);
+    ErasureFormatter erasureFormatter(MessageBundles texts, DisplayNameResolver displayNames, DateTimeFormats time) {
+        return new ErasureFormatter(texts, displayNames, time);
     }
 
     @Bean
-    ModelTextCache modelTexts(Engine engine) {
+    ModelTextCache modelTextCache(Engine engine) {
         return new ModelTextCache(engine);
     }
 
     @Bean
-    UiChangeBroadcaster liveChanges(Engine engine, ShardRegistry shards) {
+    UiChangeBroadcaster uiChangeBroadcaster(Engine engine, ShardRegistry shards) {
         return new UiChangeBroadcaster(engine, shards);
     }
 
     @Bean
-    TaskPanelFactory taskPanels(
+    TaskPanelFactory taskPanelFactory(
             Engine engine,
             ModelTextCache modelTexts,
-            ErrorMessages refusals,
-            DisplayNameResolver people,
+            ErrorMessages errorMessages,
+            DisplayNameResolver displayNames,
             MessageBundles texts,
             DateTimeFormats time,
-            DocumentPanelFactory folders,
-            SlaPanelFactory clocks,
-            UiChangeBroadcaster live,
+            DocumentPanelFactory documentPanels,
+            SlaPanelFactory slaPanels,
+            UiChangeBroadcaster broadcaster,
             List<ConsoleModule> modules) {
-        return new TaskPanelFactory(engine, modelTexts, refusals, people, texts, time, folders, clocks, live, modules);
+        return new TaskPanelFactory(engine, modelTexts, errorMessages, displayNames, texts, time, documentPanels, slaPanels, broadcaster, modules);
     }
 
     @Bean
-    static OperatorToken operatorToken(DataDirectory folder, ChanceryProperties properties) {
+    static OperatorToken operatorToken(DataDirectory dataDirectory, ChanceryProperties properties) {
         Path configured = properties.operatorToken();
         boolean useDefault = configured.toString().isEmpty();
-        return OperatorToken.load(useDefault ? folder.path().resolve("node.token") : configured, useDefault);
+        return OperatorToken.load(useDefault ? dataDirectory.path().resolve("node.token") : configured, useDefault);
     }
 
     @Bean
-    AnonymousRateLimiter strangersPace(ChanceryProperties properties, Clock clock) {
+    AnonymousRateLimiter anonymousRateLimiter(ChanceryProperties properties, Clock clock) {
         ChanceryProperties.AnonymousRateLimit limit = properties.anonymousRateLimit();
         return new AnonymousRateLimiter(limit.burst(), limit.perMinute(), clock);
     }
 
     @Bean
-    LogKeyFile logKeyFile(DataDirectory folder) {
-        return new LogKeyFile(folder.path().resolve("log.vkey"), LogKeyAdmin::history);
+    LogKeyFile logKeyFile(DataDirectory dataDirectory) {
+        return new LogKeyFile(dataDirectory.path().resolve("log.vkey"), LogKeyAdmin::history);
     }
 
     @Bean

@@ -19,19 +19,19 @@ import org.springframework.context.annotation.Configuration;
 class DocumentConfiguration {
 
     @Bean
-    DocumentPolicy documentRules(DocumentProperties properties, Optional<VirusScanner> own) {
-        return properties.toRules(own);
+    DocumentPolicy documentPolicy(DocumentProperties properties, Optional<VirusScanner> customScanner) {
+        return properties.toRules(customScanner);
     }
 
     @Bean
-    DocumentPanelFactory folders(
+    DocumentPanelFactory documentPanelFactory(
             Engine engine,
             AccountStore accounts,
-            DisplayNameResolver people,
-            ErrorMessages refusals,
+            DisplayNameResolver displayNames,
+            ErrorMessages errorMessages,
             DateTimeFormats time,
             MessageBundles texts,
-            UiChangeBroadcaster live) {
-        return new DocumentPanelFactory(engine, accounts, people, refusals, time, texts, live);
+            UiChangeBroadcaster broadcaster) {
+        return new DocumentPanelFactory(engine, accounts, displayNames, errorMessages, time, texts, broadcaster);
     }
 }

@@ -55,33 +55,33 @@ class LogOnlyConfiguration {
     }
 
     @Bean
-    DataDirectory dataFolder(ChanceryProperties properties, Environment environment) throws IOException {
-        return NodeConfiguration.dataFolder(properties, environment);
+    DataDirectory dataDirectory(ChanceryProperties properties, Environment environment) throws IOException {
+        return NodeConfiguration.dataDirectory(properties, environment);
     }
 
     @Bean
-    DiskSpace diskSpace(DataDirectory folder, ChanceryProperties properties) {
-        return NodeConfiguration.diskSpace(folder, properties);
+    DiskSpace diskSpace(DataDirectory dataDirectory, ChanceryProperties properties) {
+        return NodeConfiguration.diskSpace(dataDirectory, properties);
     }
 
     @Bean
-    LedgerNode quorum(DataDirectory folder, ChanceryProperties properties, DiskSpace disk) {
-        return NodeConfiguration.start(folder, properties, disk);
+    LedgerNode ledgerNode(DataDirectory dataDirectory, ChanceryProperties properties, DiskSpace disk) {
+        return NodeConfiguration.start(dataDirectory, properties, disk);
     }
 
     @Bean
-    LogOnlyNode logOnlyNode(LedgerNode quorum) {
-        return LogOnlyNode.start(quorum.ledger());
+    LogOnlyNode logOnlyNode(LedgerNode ledgerNode) {
+        return LogOnlyNode.start(ledgerNode.ledger());
     }
 
     @Bean
-    OperatorToken operatorToken(DataDirectory folder, ChanceryProperties properties) {
-        return ConsoleConfiguration.operatorToken(folder, properties);
+    OperatorToken operatorToken(DataDirectory dataDirectory, ChanceryProperties properties) {
+        return ConsoleConfiguration.operatorToken(dataDirectory, properties);
     }
 
     @Bean
-    HealthIndicator nodeHealthIndicator(LedgerNode quorum) {
-        return new LogOnlyHealthIndicator(quorum.ledger(), texts);
+    HealthIndicator nodeHealthIndicator(LedgerNode ledgerNode) {
+        return new LogOnlyHealthIndicator(ledgerNode.ledger(), texts);
     }
 
     @Bean

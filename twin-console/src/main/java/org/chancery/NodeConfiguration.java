@@ -72,7 +72,7 @@ class NodeConfiguration {
 
     /** Created first, so that problems with the directory are reported before a voter starts. */
     @Bean
-    static DataDirectory dataFolder(ChanceryProperties properties, Environment environment) throws IOException {
+    static DataDirectory dataDirectory(ChanceryProperties properties, Environment environment) throws IOException {
         DataDirectory directory = DataDirectory.acquire(properties.data());
         try {
             DataDirectoryMode.checkOrInitialize(
@@ -85,14 +85,14 @@ class NodeConfiguration {
     }
 
     @Bean
-    static DiskSpace diskSpace(DataDirectory folder, ChanceryProperties properties) {
-        return DiskSpace.of(folder.path(), properties.minFreeDisk().toBytes());
+    static DiskSpace diskSpace(DataDirectory dataDirectory, ChanceryProperties properties) {
+        return DiskSpace.of(dataDirectory.path(), properties.minFreeDisk().toBytes());
     }
 
-    /** @param readable injected only so that configuration errors are reported before a voter starts */
+    /** @param validatedConfig injected only so that configuration errors are reported before a voter starts */
     @Bean
-    LedgerNode quorum(DataDirectory folder, ChanceryProperties properties, EngineConfig readable, DiskSpace disk) {
-        return start(folder, properties, disk);
+    LedgerNode ledgerNode(DataDirectory dataDirectory, ChanceryProperties properties, EngineConfig validatedConfig, DiskSpace disk) {
+        return start(dataDirectory, properties, disk);
     }
 
     static LedgerNode start(DataDirectory directory, ChanceryProperties properties, DiskSpace disk) {
@@ -167,13 +167,13 @@ class NodeConfiguration {
     }
 
     @Bean
-    ShardedEngine engine(LedgerNode quorum, EngineConfig config, DataDirectory folder, ChanceryProperties properties) {
-        EngineConfig named = config.withNodeId(nodeName(quorum.ledger()));
-        EngineConfig signing = recordKey(folder.path(), named.nodeId(), properties.signatures())
+    ShardedEngine engine(LedgerNode ledgerNode, EngineConfig config, DataDirectory dataDirectory, ChanceryProperties properties) {
+        EngineConfig named = config.withNodeId(nodeName(ledgerNode.ledger()));
+        EngineConfig signing = recordKey(dataDirectory.path(), named.nodeId(), properties.signatures())
                 .map(named::withRecordKey)
                 .orElse(named);
-        ShardedEngine engine = ShardedEngine.start(signing, quorum.ledger(), quorum.subjectKeys());
-        quorum.ledger().witnesses().startChecking(engine::newConformanceChecker);
+        ShardedEngine engine = ShardedEngine.start(signing, ledgerNode.ledger(), ledgerNode.subjectKeys());
+        ledgerNode.ledger().witnesses().startChecking(engine::newConformanceChecker);
         return engine;
     }
 
@@ -278,7 +278,7 @@ class NodeConfiguration {
 
     /** Runs after the security filters and before any read or forwarding. */
     @Bean
-    FilterRegistrationBean<Filter> shownEntries(ShardRegistry shards, MessageBundles texts) {
+    FilterRegistrationBean<Filter> readConsistencyFilter(ShardRegistry shards, MessageBundles texts) {
         FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>(new ReadConsistencyFilter(shards, texts));
         filter.addUrlPatterns(ENGINE_REST, "/api/cases/*");
         filter.setAsyncSupported(true);

@@ -18,14 +18,14 @@ import org.springframework.core.env.Profiles;
 class OrganisationConfiguration {
 
     @Bean
-    OrganisationViewContext dutyScreens(
-            Engine engine, ErrorMessages refusals, DisplayNameResolver people, MessageBundles texts) {
-        return new OrganisationViewContext(engine.organisation(), refusals, people, texts);
+    OrganisationViewContext organisationViewContext(
+            Engine engine, ErrorMessages errorMessages, DisplayNameResolver displayNames, MessageBundles texts) {
+        return new OrganisationViewContext(engine.organisation(), errorMessages, displayNames, texts);
     }
 
     /** Excludes accounts that cannot sign in, so that no tasks are assigned to them. */
     @Bean
-    StaffSynchronizer staffRoll(AccountStore accounts, Engine engine, Environment environment) {
+    StaffSynchronizer staffSynchronizer(AccountStore accounts, Engine engine, Environment environment) {
         boolean demo = environment.acceptsProfiles(Profiles.of("demo"));
         return new StaffSynchronizer(
                         () -> accounts.all().stream()

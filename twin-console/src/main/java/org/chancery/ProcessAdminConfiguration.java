@@ -14,12 +14,12 @@ import org.springframework.context.annotation.Configuration;
 class ProcessAdminConfiguration {
 
     @Bean
-    ProcessAdminContext workshop(
+    ProcessAdminContext processAdminContext(
             Engine engine,
             ModelTextCache texts,
-            ErrorMessages refusals,
-            DisplayNameResolver people,
+            ErrorMessages errorMessages,
+            DisplayNameResolver displayNames,
             DateTimeFormats time) {
-        return new ProcessAdminContext(engine, texts, refusals, people, time);
+        return new ProcessAdminContext(engine, texts, errorMessages, displayNames, time);
     }
 }

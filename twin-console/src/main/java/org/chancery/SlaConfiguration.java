@@ -16,14 +16,14 @@ import org.springframework.context.annotation.Configuration;
 class SlaConfiguration {
 
     @Bean
-    SlaPanelFactory clockPanels(
+    SlaPanelFactory slaPanelFactory(
             Engine engine,
             MessageBundles texts,
             ModelTextCache models,
             DateTimeFormats time,
-            ErrorMessages refusals,
-            UiChangeBroadcaster live,
+            ErrorMessages errorMessages,
+            UiChangeBroadcaster broadcaster,
             Clock clock) {
-        return new SlaPanelFactory(engine.sla(), texts, models, time, refusals, live, clock);
+        return new SlaPanelFactory(engine.sla(), texts, models, time, errorMessages, broadcaster, clock);
     }
 }

@@ -98,7 +98,7 @@ class DataDirectoryModeTest {
         MockEnvironment environment = new MockEnvironment().withProperty("chancery.data", data.toString());
         environment.setActiveProfiles(profile);
         new NodeConfiguration()
-                .dataFolder(
+                .dataDirectory(
                         Binder.get(environment)
                                 .bind("chancery", ChanceryProperties.class)
                                 .get(),

@@ -30,9 +30,9 @@ final class MaliciousLeaderConfiguration {
     private record Tampering(Predicate<ObjectNode> matcher, Consumer<ObjectNode> change) {}
 
     @Bean
-    ShardedEngine engine(LedgerNode quorum, EngineConfig config) {
-        ShardedEngine engine = ShardedEngine.start(config, withTampering(quorum.ledger()), quorum.subjectKeys());
-        quorum.ledger().witnesses().startChecking(engine::newConformanceChecker);
+    ShardedEngine engine(LedgerNode ledgerNode, EngineConfig config) {
+        ShardedEngine engine = ShardedEngine.start(config, withTampering(ledgerNode.ledger()), ledgerNode.subjectKeys());
+        ledgerNode.ledger().witnesses().startChecking(engine::newConformanceChecker);
         return engine;
     }
 

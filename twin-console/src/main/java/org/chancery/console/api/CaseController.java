@@ -42,7 +42,7 @@ class CaseController {
     /** @param at index of one of the case's records, to get the state after it; defaults to the current state */
     @Operation(summary = "Returns a case, in its current state or as of the record 'at'")
     @GetMapping("/cases/{number}")
-    Case one(@PathVariable String number, @RequestParam Optional<Long> at) {
+    Case getCase(@PathVariable String number, @RequestParam Optional<Long> at) {
         CaseService.View view = at.map(leaf -> engine.cases().view(CurrentUser.actor(), number, leaf))
                 .orElseGet(() -> engine.cases().view(CurrentUser.actor(), number));
         CaseService.Summary summary = view.summary();
@@ -104,7 +104,7 @@ class CaseController {
      */
     @Operation(summary = "The receipt of the newest status of the same case; 204 if there is none")
     @GetMapping("/receipts/{leaf}/later")
-    ResponseEntity<String> later(
+    ResponseEntity<String> laterReceipt(
             @PathVariable long leaf, @RequestParam(defaultValue = ShardRegistry.MAIN) String shard) {
         return shards.engine(shard)
                 .cases()

@@ -42,14 +42,14 @@ class ClusterNodeController {
 
     @Operation(summary = "Proposes a membership change")
     @PostMapping("/orders")
-    Map<String, String> propose(@RequestBody Changes order) {
-        return Map.of("number", engine.nodes().propose(CurrentUser.actor(), order.changes()));
+    Map<String, String> propose(@RequestBody Changes proposed) {
+        return Map.of("number", engine.nodes().propose(CurrentUser.actor(), proposed.changes()));
     }
 
     @Operation(summary = "Confirms a membership change as the second administrator")
     @PostMapping("/orders/{number}/confirm")
-    Map<String, String> confirm(@PathVariable String number, @RequestBody Changes read) {
-        engine.nodes().confirm(CurrentUser.actor(), number, read.changes());
+    Map<String, String> confirm(@PathVariable String number, @RequestBody Changes reviewed) {
+        engine.nodes().confirm(CurrentUser.actor(), number, reviewed.changes());
         return Map.of("number", number);
     }
 

@@ -35,7 +35,7 @@ class EffectiveModelController {
     /** @param at see {@link QueryTimeParser}; defaults to now */
     @Operation(summary = "Returns the version of a service that was effective at a given time, with its proof")
     @GetMapping("/api/services/{service}/in-force")
-    EffectiveModel inForce(@PathVariable String service, @RequestParam Optional<String> at) {
+    EffectiveModel effectiveVersion(@PathVariable String service, @RequestParam Optional<String> at) {
         Instant now = clock.instant();
         Proof proof = at.map(text -> QueryTimeParser.parse(text, time.zone(), now))
                 .orElse(Optional.of(now))

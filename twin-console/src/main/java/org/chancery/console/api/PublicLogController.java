@@ -120,7 +120,7 @@ class PublicLogController {
     /** Returns each witness's latest conformance statement for this log. */
     @Operation(summary = "Lists the latest conformance statement of each witness")
     @GetMapping("/api/ledger/lawfulness")
-    List<Statement> lawfulness(@RequestParam(defaultValue = ShardRegistry.MAIN) String shard) {
+    List<Statement> conformance(@RequestParam(defaultValue = ShardRegistry.MAIN) String shard) {
         return statements(shard)
                 .map(said -> toStatement(said, new ShardUrls(shard)))
                 .toList();

@@ -41,7 +41,7 @@ class ShardController {
 
     @Operation(summary = "The shards; for administrators")
     @GetMapping
-    List<ShardSummary> all() {
+    List<ShardSummary> list() {
         if (!CurrentUser.actor().hasRole(Actor.Role.ADMINISTRATOR)) {
             throw new EngineException.NotPermitted("shards.not-listed", Map.of());
         }

@@ -92,7 +92,7 @@ class SideLedgerController {
 
     @Operation(summary = "Lists the side ledgers")
     @GetMapping("/api/ledgers")
-    List<LedgerSummary> all() {
+    List<LedgerSummary> list() {
         return sideLedgers().all().entrySet().stream()
                 .map(one -> toSummary(one.getKey(), one.getValue()))
                 .toList();

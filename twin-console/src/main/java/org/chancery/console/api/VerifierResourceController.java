@@ -53,7 +53,7 @@ class VerifierResourceController {
      * trust; each witness also publishes its own key.
      */
     @GetMapping("/judges.vkey")
-    ResponseEntity<byte[]> judges() {
+    ResponseEntity<byte[]> conformanceKeys() {
         StringBuilder keys = new StringBuilder();
         engine.ledger()
                 .witnesses()
@@ -64,7 +64,7 @@ class VerifierResourceController {
 
     /** Returns the policy on which and how many certificates certify a case, without the operator's comments. */
     @GetMapping("/sealing.policy")
-    ResponseEntity<byte[]> sealing() throws IOException {
+    ResponseEntity<byte[]> certificationPolicy() throws IOException {
         Path file = keyFile.resolveSibling("sealing.policy");
         if (!Files.exists(file)) {
             return ResponseEntity.notFound().build();

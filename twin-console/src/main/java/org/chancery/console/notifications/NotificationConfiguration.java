@@ -12,13 +12,13 @@ import org.springframework.context.annotation.Configuration;
 class NotificationConfiguration {
 
     @Bean
-    NotificationFormatter noticeWords(MessageBundles texts, DateTimeFormats time) {
+    NotificationFormatter notificationFormatter(MessageBundles texts, DateTimeFormats time) {
         return new NotificationFormatter(texts, time);
     }
 
     @Bean
     @ConditionalOnExpression("'${chancery.mail.host:}' != ''")
-    NotificationChannel mailChannel(SmtpProperties settings, NotificationFormatter words) {
-        return new MailChannel(settings, words);
+    NotificationChannel mailChannel(SmtpProperties settings, NotificationFormatter formatter) {
+        return new MailChannel(settings, formatter);
     }
 }

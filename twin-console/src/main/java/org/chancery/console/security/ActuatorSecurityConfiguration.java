@@ -29,7 +29,7 @@ public class ActuatorSecurityConfiguration {
 
     @Bean
     @Order(0)
-    SecurityFilterChain operatorsPrograms(HttpSecurity http, OperatorToken token) throws Exception {
+    SecurityFilterChain actuatorFilterChain(HttpSecurity http, OperatorToken token) throws Exception {
         return http.securityMatcher("/actuator/**")
                 .authorizeHttpRequests(rules -> rules.requestMatchers("/actuator/health", "/actuator/health/*")
                         .permitAll()

@@ -21,7 +21,7 @@ import org.springframework.core.env.Profiles;
 class LoginConfiguration {
 
     @Bean
-    PeerBroadcaster otherNodes(Engine engine) {
+    PeerBroadcaster peerBroadcaster(Engine engine) {
         Ledger ledger = engine.ledger();
         return new PeerBroadcaster(
                 ledger.messaging(),
@@ -31,14 +31,14 @@ class LoginConfiguration {
     }
 
     @Bean
-    LoginAuditBuffer loginJournal(Engine engine, AccountStore accounts, Clock clock) {
+    LoginAuditBuffer loginAuditBuffer(Engine engine, AccountStore accounts, Clock clock) {
         LoginService logins = engine.logins();
         String node = engine.ledger().messaging().map(ClusterMessaging::self).orElse("engine-1");
-        LoginAuditBuffer journal = new LoginAuditBuffer(report -> record(report, engine), node, clock);
-        accounts.setFederatedLookup(person -> journal.findFederatedAccount(person)
+        LoginAuditBuffer auditBuffer = new LoginAuditBuffer(report -> record(report, engine), node, clock);
+        accounts.setFederatedLookup(person -> auditBuffer.findFederatedAccount(person)
                 .or(() -> findFederatedAccount(logins, person))
                 .map(FederatedAccounts::fromJson));
-        return journal;
+        return auditBuffer;
     }
 
     /** Also enrols federated users as staff, as they are not in the accounts file. Both commands are idempotent. */
@@ -63,9 +63,9 @@ class LoginConfiguration {
     }
 
     @Bean
-    LoginTicketService loginTickets(
+    LoginTicketService loginTicketService(
             Engine engine,
-            PeerBroadcaster others,
+            PeerBroadcaster peers,
             AccountStore accounts,
             LoginProperties settings,
             Clock clock,
@@ -76,7 +76,7 @@ class LoginConfiguration {
                 engine.ledger().cipher(),
                 accounts,
                 new FederatedAccounts(settings.provider()),
-                new LoginRevocationList(others, ticket -> hasEnded(logins, ticket), clock, idle),
+                new LoginRevocationList(peers, ticket -> hasEnded(logins, ticket), clock, idle),
                 clock,
                 new LoginTicketService.Limits(idle, settings.maxLifetime()),
                 environment.acceptsProfiles(Profiles.of("demo")));
@@ -95,25 +95,25 @@ class LoginConfiguration {
     }
 
     @Bean
-    LoginSessionRegistry openLogins(
-            LoginTicketService tickets, PeerBroadcaster others, LoginAuditBuffer journal, LoginProperties settings) {
-        return new LoginSessionRegistry(tickets, others, journal, settings.maxSessions());
+    LoginSessionRegistry loginSessionRegistry(
+            LoginTicketService tickets, PeerBroadcaster peers, LoginAuditBuffer auditBuffer, LoginProperties settings) {
+        return new LoginSessionRegistry(tickets, peers, auditBuffer, settings.maxSessions());
     }
 
     @Bean
-    LoginMaintenanceScheduler loginRounds(
-            LoginAuditBuffer journal, LoginSessionRegistry open, LoginProperties settings) {
-        return new LoginMaintenanceScheduler(journal, open, settings.auditInterval());
+    LoginMaintenanceScheduler loginMaintenanceScheduler(
+            LoginAuditBuffer auditBuffer, LoginSessionRegistry sessionRegistry, LoginProperties settings) {
+        return new LoginMaintenanceScheduler(auditBuffer, sessionRegistry, settings.auditInterval());
     }
 
     @Bean
-    FailedLoginRecorder failedLogins(AccountStore accounts, LoginAuditBuffer journal) {
-        return new FailedLoginRecorder(accounts, journal);
+    FailedLoginRecorder failedLoginRecorder(AccountStore accounts, LoginAuditBuffer auditBuffer) {
+        return new FailedLoginRecorder(accounts, auditBuffer);
     }
 
     @Bean
     PasskeyService passkeys(
-            Engine engine, AccountStore accounts, LoginTicketService tickets, LoginSessionRegistry open, Clock clock) {
-        return new PasskeyService(engine.logins(), accounts, tickets, open, clock);
+            Engine engine, AccountStore accounts, LoginTicketService tickets, LoginSessionRegistry sessionRegistry, Clock clock) {
+        return new PasskeyService(engine.logins(), accounts, tickets, sessionRegistry, clock);
     }
 }

@@ -89,11 +89,11 @@ public class SecurityConfiguration {
      */
     @Bean
     @Order(1)
-    SecurityFilterChain machineAccess(
+    SecurityFilterChain apiFilterChain(
             HttpSecurity http,
             MessageBundles texts,
             FailedLoginRecorder failed,
-            LoginAuditBuffer journal,
+            LoginAuditBuffer auditBuffer,
             List<FeatureApi> apis)
             throws Exception {
         ApiAuthenticationEntryPoint entryPoint = new ApiAuthenticationEntryPoint(texts);
@@ -112,7 +112,7 @@ public class SecurityConfiguration {
                     failed.record(AuthMethod.PROGRAM, reason, request);
                     entryPoint.commence(request, response, reason);
                 }))
-                .addFilterAfter(apiAuditFilter(journal), BasicAuthenticationFilter.class)
+                .addFilterAfter(apiAuditFilter(auditBuffer), BasicAuthenticationFilter.class)
                 .headers(SecurityConfiguration::configureHsts)
                 .csrf(AbstractHttpConfigurer::disable)
                 .addFilterBefore(new CrossSiteRequestFilter(texts, apis), BasicAuthenticationFilter.class)
@@ -120,10 +120,10 @@ public class SecurityConfiguration {
                 .build();
     }
 
-    private static Filter apiAuditFilter(LoginAuditBuffer journal) {
+    private static Filter apiAuditFilter(LoginAuditBuffer auditBuffer) {
         return (request, response, chain) -> {
             CurrentUser.find()
-                    .ifPresent(caller -> journal.recordApiCall(
+                    .ifPresent(caller -> auditBuffer.recordApiCall(
                             caller.account().personId(), ClientNetwork.of(request.getRemoteAddr())));
             chain.doFilter(request, response);
         };
@@ -132,7 +132,7 @@ public class SecurityConfiguration {
     /** Public resources for verifying the log. */
     @Bean
     @Order(2)
-    SecurityFilterChain publicAccess(HttpSecurity http) throws Exception {
+    SecurityFilterChain publicFilterChain(HttpSecurity http) throws Exception {
         return http.securityMatcher(
                         "/checkpoint",
                         "/log.vkey",
@@ -159,26 +159,26 @@ public class SecurityConfiguration {
      */
     @Bean
     @Order(3)
-    SecurityFilterChain personalAccess(
+    SecurityFilterChain consoleFilterChain(
             HttpSecurity http,
             LoginProperties settings,
             LoginTicketService tickets,
-            LoginSessionRegistry open,
+            LoginSessionRegistry sessionRegistry,
             PasskeyService passkeys,
             FailedLoginRecorder failed,
             Engine engine,
             Clock clock)
             throws Exception {
-        LoginAuditBuffer journal = failed.journal();
+        LoginAuditBuffer auditBuffer = failed.journal();
         // not a bean, or Spring would apply the filter to every request
         LoginTicketFilter ticketFilter =
-                new LoginTicketFilter(tickets, open, journal, () -> engine.catchUp(CATCH_UP_TIMEOUT));
+                new LoginTicketFilter(tickets, sessionRegistry, auditBuffer, () -> engine.catchUp(CATCH_UP_TIMEOUT));
         Optional<OidcLoginFilter> provider = Optional.of(settings.provider())
                 .filter(LoginProperties.Provider::isConfigured)
-                .map(set -> new OidcLoginFilter(set, tickets.identities(), ticketFilter, journal, clock));
+                .map(set -> new OidcLoginFilter(set, tickets.identities(), ticketFilter, auditBuffer, clock));
         provider.ifPresent(door -> http.addFilterBefore(door, CsrfFilter.class));
         return http.addFilterBefore(ticketFilter, AnonymousAuthenticationFilter.class)
-                .addFilterBefore(new PasskeyLoginFilter(passkeys, ticketFilter, journal), CsrfFilter.class)
+                .addFilterBefore(new PasskeyLoginFilter(passkeys, ticketFilter, auditBuffer), CsrfFilter.class)
                 .authorizeHttpRequests(
                         rules -> rules.requestMatchers("/receipts/**").authenticated())
                 .with(VaadinSecurityConfigurer.vaadin(), console -> {

@@ -32,18 +32,18 @@ class CityConfiguration {
     TwinNode twin(
             CityProperties city,
             BrokerProperties broker,
-            ChanceryProperties office,
-            DataDirectory folder,
+            ChanceryProperties nodeProperties,
+            DataDirectory dataDirectory,
             Engine engine,
             AccountStore accounts,
             Clock clock) {
-        CitySettingsStore.save(folder.path(), city);
-        TwinConfig config = new TwinConfig(folder.path().resolve("twin"), clock)
+        CitySettingsStore.save(dataDirectory.path(), city);
+        TwinConfig config = new TwinConfig(dataDirectory.path().resolve("twin"), clock)
                 .withIngest(broker.toIngestConfig())
                 .withNotificationPolicy(new NgsiService.NotificationPolicy(
                         city.notifyHosts(),
                         person -> accounts.findByPersonId(person).map(UserAccount::actor)))
-                .withZone(office.zone());
+                .withZone(nodeProperties.zone());
         if (city.simulated()) {
             config = config.withSimulation(new SimulationSetup(city.seed(), city.sensors(), true, true));
         }

@@ -40,7 +40,7 @@ class NgsiController {
 
     /** Accepts all methods and content types, so that the broker can reject them as the standard requires. */
     @RequestMapping(NgsiService.ROOT + "/**")
-    ResponseEntity<byte[]> answer(HttpServletRequest request) throws IOException {
+    ResponseEntity<byte[]> handle(HttpServletRequest request) throws IOException {
         Map<String, String> headers = new HashMap<>();
         for (String name : Collections.list(request.getHeaderNames())) {
             headers.put(name.toLowerCase(Locale.ROOT), String.join(", ", Collections.list(request.getHeaders(name))));
