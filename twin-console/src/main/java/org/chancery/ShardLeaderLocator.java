@@ -41,7 +41,7 @@ final class ShardLeaderLocator {
         return engine(shard)
                 .filter(engine -> switch (engine.availability()) {
                     case STANDBY, NO_QUORUM, CATCHING_UP -> true;
-                    case OPEN, NO_PERSON_KEYS, DISK_FULL, NO_DATABASE, DIVERGED -> false;
+                    case OPEN, NO_SUBJECT_KEYS, DISK_FULL, NO_DATABASE, DIVERGED -> false;
                 })
                 .isPresent();
     }
@@ -50,7 +50,7 @@ final class ShardLeaderLocator {
         return engine(shard)
                 .map(Engine::availability)
                 .filter(availability ->
-                        availability == EngineAvailability.OPEN || availability == EngineAvailability.NO_PERSON_KEYS)
+                        availability == EngineAvailability.OPEN || availability == EngineAvailability.NO_SUBJECT_KEYS)
                 .isPresent();
     }
 

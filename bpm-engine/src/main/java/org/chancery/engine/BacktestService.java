@@ -180,7 +180,7 @@ public interface BacktestService {
         /** The path depends on a value that was never supplied. */
         UNKNOWN_FACT,
         /** A handler would run that never ran in this case, or ran in another context, so its result is unknown. */
-        UNKNOWN_WORK,
+        UNKNOWN_HANDLER,
         /** The case would wait longer than it did for a response or message that had not arrived. */
         NOT_ANSWERED,
         /** A step has no target duration and occurs in no past case. */
@@ -192,7 +192,7 @@ public interface BacktestService {
         /** The clock was paused or extended when it would not be running, or its days cannot be counted. */
         CLOCK,
         /** The case's execution state or variables were modified manually. */
-        BY_HAND,
+        MANUALLY_MODIFIED,
         /** The case was migrated, and neither version alone reproduces its path. */
         MIGRATED,
         /** Simulating the case under its own version does not reproduce its records. */

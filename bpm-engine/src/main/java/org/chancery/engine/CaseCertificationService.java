@@ -80,7 +80,7 @@ public interface CaseCertificationService {
         /** The case has ended and awaits witness signatures. */
         AWAITING,
         /** The case has ended and enough witnesses have certified it. */
-        SEALED,
+        CERTIFIED,
         /** The case has unrecorded deviations, so it cannot be certified. */
         DEVIATED,
         /** The public records are not sufficient to check the case, so it cannot be certified. */

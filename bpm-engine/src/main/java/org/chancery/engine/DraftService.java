@@ -114,7 +114,7 @@ public interface DraftService {
     enum State {
         OPEN,
         /** Approved, and either deployed or scheduled for deployment. */
-        ENACTED,
+        RELEASED,
         DISCARDED
     }
 

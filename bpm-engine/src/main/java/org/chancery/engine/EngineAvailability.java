@@ -8,7 +8,7 @@ public enum EngineAvailability {
      * Open, but the subject key store has no quorum. Existing cases continue; an application by a new person fails and
      * changes nothing.
      */
-    NO_PERSON_KEYS,
+    NO_SUBJECT_KEYS,
     /** Another node is the leader. This node replicates its commits and forwards writes to it. */
     STANDBY,
     /** The node is replaying missing records or waiting for an in-doubt one. Writes wait briefly, then fail. */

@@ -48,7 +48,7 @@ public interface NotificationChannel {
         /** The remote system accepted the message. */
         SENT,
         /** Definitely not accepted, but may be later. Retried for a day, with a delay that doubles from 10 seconds. */
-        NOT_NOW,
+        RETRY_LATER,
         /** Permanently rejected. */
         REFUSED,
         /** The message may or may not have been accepted. */

@@ -193,7 +193,7 @@ public interface ProcessAdminService {
         /** An official enters it or has completed a task that showed it, or it is computed and in no form. */
         DECIDED,
         /** A condition, a decision, a timer or an assignment reads it. */
-        STEERS,
+        CONTROLS_FLOW,
         /** A list. */
         UNTYPED
     }

@@ -145,7 +145,7 @@ public interface SlaService {
             APPLICANT,
             QUEUE,
             /** The task is assigned to a clerk. */
-            IN_HAND,
+            IN_PROGRESS,
             /** Waiting for an automated step, an external worker, a message or a timer. */
             SYSTEM
         }

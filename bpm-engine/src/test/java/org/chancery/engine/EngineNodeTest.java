@@ -138,7 +138,7 @@ class EngineNodeTest {
         try (Engine engine = node.start()) {
             assertThat(engine.availability()).isEqualTo(EngineAvailability.OPEN);
             node.ledger.subjectKeys(false);
-            await(engine, EngineAvailability.NO_PERSON_KEYS);
+            await(engine, EngineAvailability.NO_SUBJECT_KEYS);
             submit(engine, "a"); // the commit gate itself stays open
             node.ledger.quorum(false);
             await(engine, EngineAvailability.NO_QUORUM);

@@ -34,7 +34,7 @@ final class FakeNotificationChannels implements AutoCloseable {
                 sent.add(message);
                 return switch (message.to().address().split("@")[0]) {
                     case "busy" ->
-                        sentMessages(message.notification().caseNumber()).size() < 2 ? Outcome.NOT_NOW : Outcome.SENT;
+                        sentMessages(message.notification().caseNumber()).size() < 2 ? Outcome.RETRY_LATER : Outcome.SENT;
                     case "nobody" -> Outcome.REFUSED;
                     case "broken" ->
                         throw new IllegalStateException(message.to().address());
@@ -77,6 +77,6 @@ final class FakeNotificationChannels implements AutoCloseable {
 
     @Override
     public void close() {
-        stuck.complete(NotificationChannel.Outcome.NOT_NOW);
+        stuck.complete(NotificationChannel.Outcome.RETRY_LATER);
     }
 }

@@ -94,7 +94,7 @@ class LogOnlyNodeIT {
                 awaitCondition(
                         "two judges",
                         () -> survivor.certifications().get(AUDITOR, number).state()
-                                == CaseCertificationService.State.SEALED);
+                                == CaseCertificationService.State.CERTIFIED);
             }
             assertThat(survivor.ledger().status().peers().getLast().kind()).isEqualTo("log-only");
             byte[] version = ByteBuffer.allocate(Integer.BYTES).putInt(1).array();

@@ -140,7 +140,7 @@ class ManualInterventionTest {
                         tuple("caseNumber", "", Lock.RESERVED),
                         tuple("organisation", "", Lock.RESERVED),
                         tuple("postage", "2", Lock.DECIDED),
-                        tuple("staff", "3", Lock.STEERS),
+                        tuple("staff", "3", Lock.CONTROLS_FLOW),
                         tuple("verdict", "yes", Lock.DECIDED));
         variables.stream()
                 .filter(variable -> variable.lock().isPresent())

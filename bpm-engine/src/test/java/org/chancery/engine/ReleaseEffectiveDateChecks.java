@@ -40,7 +40,7 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
     void releaseTakesEffectAtMidnightAndOpenCasesKeepTheirVersion() {
         String draft = releaseDriver.createDraft();
         String id = releaseDriver.release(draft, termsWithoutMigration(Optional.of(monday)));
-        assertThat(releaseDriver.drafts().get(ANALYST, draft).state()).isEqualTo(DraftService.State.ENACTED);
+        assertThat(releaseDriver.drafts().get(ANALYST, draft).state()).isEqualTo(DraftService.State.RELEASED);
         assertThat(releases.pending(AUDITOR)).anyMatch(one -> one.id().equals(id));
 
         setClock(startOfDay(monday).minusMillis(1));

@@ -69,7 +69,7 @@ class ShardedClusterIT extends ThreeNodeFixture {
                 .containsExactly(1L, 2L);
         await(
                 "the seal",
-                () -> entryNode.certifications().get(AUDITOR, sender).state() == CaseCertificationService.State.SEALED);
+                () -> entryNode.certifications().get(AUDITOR, sender).state() == CaseCertificationService.State.CERTIFIED);
         for (int node : nodes.keySet()) {
             engine(node)
                     .shards()

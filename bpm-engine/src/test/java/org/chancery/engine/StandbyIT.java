@@ -202,7 +202,7 @@ class StandbyIT extends ThreeNodeFixture {
             await(
                     "a sealed case at each node",
                     () -> node.engine().certifications().get(AUDITOR, number).state()
-                            == CaseCertificationService.State.SEALED);
+                            == CaseCertificationService.State.CERTIFIED);
             assertThat(node.engine()
                             .certifications()
                             .get(AUDITOR, number)

@@ -28,9 +28,9 @@ public final class ThresholdWindow {
     private static final double MAX_MAGNITUDE = 1e9;
 
     public enum Status {
-        CALM,
+        NORMAL,
         /** The latest window reaches the raise threshold, but the debounce time has not elapsed. */
-        STIRRED,
+        PENDING,
         BREACHED,
         /** No recent data. Ends a breach without implying recovery. */
         MISSING
@@ -114,7 +114,7 @@ public final class ThresholdWindow {
         long end = total ? Math.max(newest, paneStart(now)) : newest;
         value = aggregate(end);
         breached = breached ? !hasLasted(threshold::clears, end) : hasLasted(threshold::raises, end);
-        return breached ? Status.BREACHED : threshold.raises(value) ? Status.STIRRED : Status.CALM;
+        return breached ? Status.BREACHED : threshold.raises(value) ? Status.PENDING : Status.NORMAL;
     }
 
     /** Returns the aggregate of the last evaluated window, or NaN if there is none yet. */

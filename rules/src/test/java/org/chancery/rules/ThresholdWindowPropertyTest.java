@@ -4,9 +4,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.rules.ThresholdWindow.Status.BREACHED;
-import static org.chancery.rules.ThresholdWindow.Status.CALM;
+import static org.chancery.rules.ThresholdWindow.Status.NORMAL;
 import static org.chancery.rules.ThresholdWindow.Status.MISSING;
-import static org.chancery.rules.ThresholdWindow.Status.STIRRED;
+import static org.chancery.rules.ThresholdWindow.Status.PENDING;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,15 +34,15 @@ class ThresholdWindowPropertyTest {
 
     @Test
     void breachMustLastAndEndsOnlyBelowTheOtherThreshold() {
-        assertThat(statusPerMinute(JAM, 10, 90, 90, 10)).containsExactly(CALM, STIRRED, STIRRED, CALM);
+        assertThat(statusPerMinute(JAM, 10, 90, 90, 10)).containsExactly(NORMAL, PENDING, PENDING, NORMAL);
         assertThat(statusPerMinute(JAM, 35, 35, 35, 21, 21, 21, 20, 20, 20))
-                .containsExactly(STIRRED, STIRRED, BREACHED, BREACHED, BREACHED, BREACHED, BREACHED, BREACHED, CALM);
+                .containsExactly(PENDING, PENDING, BREACHED, BREACHED, BREACHED, BREACHED, BREACHED, BREACHED, NORMAL);
     }
 
     @Test
     void lowValuesBreachWhereTheyClearAbove() {
         AlertThreshold slow = new AlertThreshold(Aggregation.MEAN, 10, 25, ofSeconds(60), ofSeconds(0), ofSeconds(300));
-        assertThat(statusPerMinute(slow, 40, 10, 24, 25)).containsExactly(CALM, BREACHED, BREACHED, CALM);
+        assertThat(statusPerMinute(slow, 40, 10, 24, 25)).containsExactly(NORMAL, BREACHED, BREACHED, NORMAL);
     }
 
     @Test
@@ -61,7 +61,7 @@ class ThresholdWindowPropertyTest {
         assertThat(window.evaluate(at(301))).isEqualTo(MISSING);
         window.add(at(400), 90);
         window.add(at(800), 90);
-        assertThat(window.evaluate(at(800))).isEqualTo(STIRRED);
+        assertThat(window.evaluate(at(800))).isEqualTo(PENDING);
         window.add(at(600), 90);
         assertThat(window.evaluate(at(801))).as("a late reading closes the gap").isEqualTo(BREACHED);
     }
@@ -82,7 +82,7 @@ class ThresholdWindowPropertyTest {
             AlertThreshold threshold = randomThreshold(random);
             ThresholdWindow window = new ThresholdWindow(threshold);
             List<Sample> all = new ArrayList<>();
-            Status expected = CALM;
+            Status expected = NORMAL;
             long now = 1_000;
             int level = 0;
             for (int step = 0; step < 60; step++) {
@@ -136,7 +136,7 @@ class ThresholdWindowPropertyTest {
                 && times.tailSet(times.floor(since)).stream()
                         .allMatch(time -> changes.test(aggregate(threshold, all, time))
                                 && (total || time == end || times.higher(time) - time <= silence));
-        return breached != changed ? BREACHED : threshold.raises(aggregate(threshold, all, end)) ? STIRRED : CALM;
+        return breached != changed ? BREACHED : threshold.raises(aggregate(threshold, all, end)) ? PENDING : NORMAL;
     }
 
     private static double aggregate(AlertThreshold threshold, List<Sample> all, long end) {

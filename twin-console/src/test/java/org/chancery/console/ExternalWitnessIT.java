@@ -117,7 +117,7 @@ class ExternalWitnessIT {
      */
     @Test
     void caseIsCertifiedOnlyOnceTheWitnessFromOutsideHasCertifiedIt() throws Exception {
-        await(() -> certification().state() == CaseCertificationService.State.SEALED);
+        await(() -> certification().state() == CaseCertificationService.State.CERTIFIED);
         Path policy = data.resolve("sealing.policy");
         Files.writeString(
                 policy, Files.readString(policy).replace("needed 2", "judge court " + conformanceKey + "\nneeded 3"));
@@ -144,7 +144,7 @@ class ExternalWitnessIT {
         try {
             await(() -> listeningPort(output).isPresent());
             proxy.forwardTo(listeningPort(output).orElseThrow());
-            await(() -> certification().state() == CaseCertificationService.State.SEALED);
+            await(() -> certification().state() == CaseCertificationService.State.CERTIFIED);
         } finally {
             witness.destroyForcibly().waitFor();
             System.out.println("ExternalWitnessIT: " + Files.readString(output));

@@ -176,11 +176,11 @@ class MaliciousLeaderIT {
         assertNoPageProblems();
         running.context().close();
         refuseApplication(number);
-        CaseCertificationService.Certification certification = await(number, State.SEALED);
+        CaseCertificationService.Certification certification = await(number, State.CERTIFIED);
         assertThat(certification.findings()).isEmpty();
         assertThat(certification.status().signatures()).hasSize(2);
         Page page = openCase("founder", "zh-CN", number);
-        page.locator("[data-seal=SEALED]").waitFor();
+        page.locator("[data-seal=CERTIFIED]").waitFor();
         screens.check(page, "seal-sealed", "zh-CN");
         Download download =
                 page.waitForDownload(() -> page.locator(".seal a[download]").click());
@@ -397,9 +397,9 @@ class MaliciousLeaderIT {
 
         Page second = openCase("admin", "en", number);
         second.locator(".finding .primary").click();
-        second.locator("[data-seal=SEALED]").waitFor();
+        second.locator("[data-seal=CERTIFIED]").waitFor();
         screens.check(second, "seal-recorded", "en");
-        assertThat(await(number, State.SEALED).findings())
+        assertThat(await(number, State.CERTIFIED).findings())
                 .allSatisfy(remark -> assertThat(remark.recorded()).isPresent());
         second.navigate("ledger");
         second.locator(".rows td").first().waitFor();

@@ -100,7 +100,7 @@ record CaseVariableEditor(RunningCaseOperations cases, DeploymentResourceCache f
             return Optional.of(Lock.DECIDED);
         }
         if (files.controlTerms(file.definitionId()).contains(name)) {
-            return Optional.of(Lock.STEERS);
+            return Optional.of(Lock.CONTROLS_FLOW);
         }
         return kind.filter(Set.of(FormField.Kind.LIST, FormField.Kind.CHOICES)::contains)
                 .map(list -> Lock.UNTYPED);

@@ -35,7 +35,7 @@ final class BacktestEvaluator {
     Evaluation evaluate(BacktestCandidate candidate, boolean firstPass) {
         RecordedCase recordedCase = new RecordedCase(service, candidate.readTransitions());
         if (recordedCase.manuallyModified) {
-            return undecided(candidate, recordedCase, new Uncertainty(Reason.BY_HAND, "", ""));
+            return undecided(candidate, recordedCase, new Uncertainty(Reason.MANUALLY_MODIFIED, "", ""));
         }
         Optional<Uncertainty> uncertainty = Optional.empty();
         for (int version : recordedCase.versions) {
@@ -73,7 +73,7 @@ final class BacktestEvaluator {
         Optional<Uncertainty> uncertainty = after.uncertainty;
         if (uncertainty.isEmpty() && diff.differences().isEmpty()) {
             uncertainty = after.findChangedHandlerInput(before)
-                    .map(element -> new Uncertainty(Reason.UNKNOWN_WORK, element, ""))
+                    .map(element -> new Uncertainty(Reason.UNKNOWN_HANDLER, element, ""))
                     .or(() -> recordedCase.hasEnded()
                             ? Optional.empty()
                             : Optional.of(new Uncertainty(Reason.OPEN, "", "")));

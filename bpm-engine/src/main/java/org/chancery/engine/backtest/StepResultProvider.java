@@ -56,7 +56,7 @@ final class StepResultProvider {
                         .anyMatch(model -> model.detail(id)
                                 .filter(ElementDetails::hasListeners)
                                 .isPresent())) {
-            throw new UndecidedException(Reason.UNKNOWN_WORK, id);
+            throw new UndecidedException(Reason.UNKNOWN_HANDLER, id);
         }
     }
 
@@ -89,7 +89,7 @@ final class StepResultProvider {
         Optional<RecordedCase.Activity> activity =
                 findRecorded(node, occurrence).filter(RecordedCase.Activity::isCompleted);
         if (detail.hasListeners() && (activity.isEmpty() || node.is(ProcessNode.Kind.RULE))) {
-            throw new UndecidedException(Reason.UNKNOWN_WORK, node.id());
+            throw new UndecidedException(Reason.UNKNOWN_HANDLER, node.id());
         }
         if (node.is(ProcessNode.Kind.RULE) && !detail.waits()) {
             return List.of();
@@ -183,7 +183,7 @@ final class StepResultProvider {
         result.usedStatistics = true;
         return unknownAssignments(statistics
                 .variablesSetBy(detail.handler())
-                .orElseThrow(() -> new UndecidedException(Reason.UNKNOWN_WORK, node.id()))
+                .orElseThrow(() -> new UndecidedException(Reason.UNKNOWN_HANDLER, node.id()))
                 .stream());
     }
 
@@ -202,7 +202,7 @@ final class StepResultProvider {
                         .isPresent())
                 .forEach(activity -> original.addAll(assignedNames(activity))));
         if (!original.equals(suppliedNames)) {
-            throw new UndecidedException(Reason.UNKNOWN_WORK, node.id());
+            throw new UndecidedException(Reason.UNKNOWN_HANDLER, node.id());
         }
     }
 

@@ -126,7 +126,7 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
             return checked.isFullyChecked() ? State.OPEN : State.UNREAD;
         }
         if (status.isCertified()) {
-            return State.SEALED;
+            return State.CERTIFIED;
         }
         return status.required() == 0 ? State.NO_POLICY : State.AWAITING;
     }

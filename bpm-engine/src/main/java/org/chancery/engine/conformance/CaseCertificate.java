@@ -74,7 +74,7 @@ public record CaseCertificate(String origin, long size, String root, CaseConform
 
     private String verdict() {
         return switch (result.verdict()) {
-            case LAWFUL -> "followed";
+            case CONFORMANT -> "followed";
             case DEVIATED -> "deviated";
             case RECORDED -> "recorded";
             case NOT_JUDGED -> "not-judged";

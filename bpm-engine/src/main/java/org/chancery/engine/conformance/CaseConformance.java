@@ -27,7 +27,7 @@ public record CaseConformance(
     /** The overall verdict for a case. */
     public enum Verdict {
         /** Everything so far conforms to the model. */
-        LAWFUL,
+        CONFORMANT,
         /** Something happened that the model does not allow. */
         DEVIATED,
         /** The case deviated, but two people have recorded each deviation with a reason. */
@@ -47,7 +47,7 @@ public record CaseConformance(
         if (!unchecked().isEmpty()) {
             return Verdict.NOT_JUDGED;
         }
-        return deviations().isEmpty() ? Verdict.LAWFUL : Verdict.RECORDED;
+        return deviations().isEmpty() ? Verdict.CONFORMANT : Verdict.RECORDED;
     }
 
     public List<CheckerFinding> deviations() {

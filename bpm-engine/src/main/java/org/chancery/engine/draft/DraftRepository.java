@@ -63,7 +63,7 @@ public record DraftRepository(Connection connection) {
     Optional<Draft> findLastReleased(String service) {
         return Jdbc.first(
                 connection,
-                SELECT_ALL + "where STATE_ = 'ENACTED' and SERVICE_ = ? order by CHANGED_AT_ desc, ID_ limit 1",
+                SELECT_ALL + "where STATE_ = 'RELEASED' and SERVICE_ = ? order by CHANGED_AT_ desc, ID_ limit 1",
                 DraftRepository::mapRow,
                 service);
     }

@@ -25,7 +25,7 @@ public final class SeparationRule implements ModelRule {
     public static final String SEPARATE_FROM = "separateFrom";
 
     /** Extension property of the task that issues a correction notice: the ids of the applicant's response tasks. */
-    public static final String DEFECTS_NOTICE = "defectsNotice";
+    public static final String CORRECTION_NOTICE = "defectsNotice";
 
     private static final Set<String> TASKS = Set.of("userTask", "serviceTask", "sendTask");
 
@@ -47,7 +47,7 @@ public final class SeparationRule implements ModelRule {
                 isValid(process, property, SeparationRule::isStaffTask, SeparationRule::isStaffTask)
                         ? ""
                         : "model.separate-from";
-            case DEFECTS_NOTICE ->
+            case CORRECTION_NOTICE ->
                 isValid(process, property, SeparationRule::isTask, SeparationRule::isApplicantTask)
                         ? ""
                         : "model.correction-notice";

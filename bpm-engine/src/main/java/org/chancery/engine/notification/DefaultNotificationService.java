@@ -105,7 +105,7 @@ public record DefaultNotificationService(
                 .exceptionally(failure -> Outcome.UNKNOWN) // its message may quote the address
                 .completeOnTimeout(Outcome.UNKNOWN, SEND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
-        if (outcome == Outcome.REFUSED || outcome == Outcome.NOT_NOW) {
+        if (outcome == Outcome.REFUSED || outcome == Outcome.RETRY_LATER) {
             throw new NotPermitted("notification.code-not-sent", Map.of());
         }
     }

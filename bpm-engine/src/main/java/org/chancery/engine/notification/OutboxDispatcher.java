@@ -120,7 +120,7 @@ public final class OutboxDispatcher implements Runnable {
             message.ifPresent(found -> messages.put(item, found));
             outbox.claim(item, claimId);
             // If the outcome of this commit is unknown, nothing is sent and this default is recorded.
-            outcomes.put(item, isSubscribed(connection, item) ? Outcome.NOT_NOW : Outcome.REFUSED);
+            outcomes.put(item, isSubscribed(connection, item) ? Outcome.RETRY_LATER : Outcome.REFUSED);
         }
         if (!due.isEmpty()) {
             CaseEventRecorder.annotate(connection, transition("notices-taken").with("count", due.size()));
@@ -191,7 +191,7 @@ public final class OutboxDispatcher implements Runnable {
     private static DeliveryStatus nextState(Item item, Outcome outcome) {
         return switch (outcome) {
             case SENT -> DeliveryStatus.SENT;
-            case NOT_NOW -> item.attempts() + 1 < MAX_ATTEMPTS ? DeliveryStatus.WAITING : DeliveryStatus.NOT_SENT;
+            case RETRY_LATER -> item.attempts() + 1 < MAX_ATTEMPTS ? DeliveryStatus.WAITING : DeliveryStatus.NOT_SENT;
             case REFUSED -> DeliveryStatus.NOT_SENT;
             case UNKNOWN -> DeliveryStatus.UNCONFIRMED;
         };

@@ -52,7 +52,7 @@ public final class OfflineConformanceCheck {
                 cases.size(),
                 cases.stream().filter(one -> one.ended().isPresent()).count(),
                 cases.stream()
-                        .filter(one -> one.verdict() == CaseConformance.Verdict.LAWFUL)
+                        .filter(one -> one.verdict() == CaseConformance.Verdict.CONFORMANT)
                         .count(),
                 Stream.concat(checker.unreadable().stream(), cases.stream().flatMap(one -> one.findings().stream()))
                         .filter(finding -> finding.kind() != CheckerFinding.Kind.PROPOSED)

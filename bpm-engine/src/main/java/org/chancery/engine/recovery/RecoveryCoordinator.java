@@ -176,7 +176,7 @@ public final class RecoveryCoordinator implements AutoCloseable {
         LedgerStatus now = ledger.status();
         if (gate.isOpen()) {
             return keyStoreOutage.isPersistent(!now.subjectKeyQuorum())
-                    ? EngineAvailability.NO_PERSON_KEYS
+                    ? EngineAvailability.NO_SUBJECT_KEYS
                     : EngineAvailability.OPEN;
         }
         if (standby && now.quorum()) {

@@ -124,7 +124,7 @@ public final class DefaultReleaseService implements ReleaseService {
             tx.repository().setDates(id, due, migration);
             tx.recordStep(
                     id, proposed.service(), State.APPROVED, "", ReleaseTransitions.approval(proposed, due, migration));
-            tx.setDraftState(proposed, DraftService.State.ENACTED);
+            tx.setDraftState(proposed, DraftService.State.RELEASED);
             if (proposed.terms().effective().isEmpty()) {
                 deployer.deploy(tx, proposed, due);
             }

@@ -41,11 +41,11 @@ public record ScenarioAssertion(Line line, ScenarioCase actual, ScenarioTimeForm
             case FACT_STARTS ->
                 assertStartsWith(line.argument(1), actual.fact(first).orElse(""));
             case NO_FACT -> assertEqual(Optional.empty(), actual.fact(first));
-            case TOLD -> assertNotified();
+            case NOTIFIED -> assertNotified();
             case RECORDED -> assertRecorded(first, events(line.argument(1)));
             case NOT_RECORDED -> assertTrue(!events(line.argument(1)).contains(first), "scenario.recorded");
             case ENDED -> assertEnded();
-            case GOES_ON -> assertTrue(actual.summary().ended().isEmpty(), "scenario.ended");
+            case NOT_ENDED -> assertTrue(actual.summary().ended().isEmpty(), "scenario.ended");
             default -> throw new IllegalStateException(sentence + " is not an assertion");
         }
     }

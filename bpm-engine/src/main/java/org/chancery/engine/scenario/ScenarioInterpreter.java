@@ -95,8 +95,8 @@ public final class ScenarioInterpreter {
             case DAYS -> advance(Duration.ofDays(number(line)));
             case HOURS -> advance(Duration.ofHours(number(line)));
             case MINUTES -> advance(Duration.ofMinutes(number(line)));
-            case FILES_USUAL -> driver.submit(defaultService(), withDefaults(line));
-            case FILES -> driver.submit(line.argument(0).isEmpty() ? service : line.argument(0), values);
+            case SUBMITS_USUAL -> driver.submit(defaultService(), withDefaults(line));
+            case SUBMITS -> driver.submit(line.argument(0).isEmpty() ? service : line.argument(0), values);
             case ANSWERS_USUAL -> driver.complete(applicant, line.argument(0), withDefaults(line));
             case ANSWERS -> driver.complete(applicant, line.argument(0), values);
             case DOES -> driver.complete(line.argument(0), line.argument(1), values);
@@ -109,12 +109,12 @@ public final class ScenarioInterpreter {
             case RESUMES -> driver.changeLegalClock((clock, caseNumber) -> clock.resume(supervisor(line), caseNumber));
             case EXTENDS -> driver.changeLegalClock((clock, caseNumber) -> clock.extend(supervisor(line), caseNumber));
             case BACK -> driver.selectCase(number(line));
-            case FILING_REFUSED ->
+            case APPLICATION_REJECTED ->
                 assertRejected(
                         line,
                         0,
                         () -> driver.submit(defaultService(), ScenarioValueCodec.override(defaultValues(), values)));
-            case STEP_REFUSED ->
+            case STEP_REJECTED ->
                 assertRejected(line, 2, () -> driver.complete(line.argument(0), line.argument(1), values));
             default ->
                 new ScenarioAssertion(

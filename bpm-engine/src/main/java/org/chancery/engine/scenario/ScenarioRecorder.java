@@ -48,7 +48,7 @@ record ScenarioRecorder(ScenarioInterpreter interpreter, String language) {
 
     private String sentence(AvailableAction offer) {
         return switch (offer.kind()) {
-            case APPLICATION -> format(ScenarioSentence.FILES, offer.target());
+            case APPLICATION -> format(ScenarioSentence.SUBMITS, offer.target());
             case TASK ->
                 format(
                         offer.group().isEmpty() ? ScenarioSentence.ANSWERS : ScenarioSentence.DOES,

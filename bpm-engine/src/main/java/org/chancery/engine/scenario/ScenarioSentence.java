@@ -11,8 +11,8 @@ enum ScenarioSentence implements SentenceSyntax {
     DAYS("<number> days pass", "过了 <数目> 天"),
     HOURS("<number> hours pass", "过了 <数目> 小时"),
     MINUTES("<number> minutes pass", "过了 <数目> 分钟"),
-    FILES_USUAL("the applicant files as usual|the applicant files as usual but", "申请人照常申请|申请人照常申请，但"),
-    FILES("the applicant files|the applicant files for <service>", "申请人提出申请|申请人申请 <事项>"),
+    SUBMITS_USUAL("the applicant files as usual|the applicant files as usual but", "申请人照常申请|申请人照常申请，但"),
+    SUBMITS("the applicant files|the applicant files for <service>", "申请人提出申请|申请人申请 <事项>"),
     ANSWERS_USUAL(
             "the applicant does <step> as usual|the applicant does <step> as usual but",
             "申请人照常办理 <环节>|申请人照常办理 <环节> ，但"),
@@ -26,8 +26,8 @@ enum ScenarioSentence implements SentenceSyntax {
     EXTENDS("<group> extends the deadline", "<部门> 延长期限"),
     BACK("back to case <number>", "回到第 <数目> 件"),
 
-    FILING_REFUSED("filing is refused at <field> with <code> if", "如下申请在 <字段> 因 <代码> 被退回"),
-    STEP_REFUSED("<group>'s <step> is refused at <field> with <code> if", "<部门> 如下办理 <环节> 在 <字段> 因 <代码> 被退回"),
+    APPLICATION_REJECTED("filing is refused at <field> with <code> if", "如下申请在 <字段> 因 <代码> 被退回"),
+    STEP_REJECTED("<group>'s <step> is refused at <field> with <code> if", "<部门> 如下办理 <环节> 在 <字段> 因 <代码> 被退回"),
     OPEN("open: <steps>|open:", "待办： <各环节>|没有待办"),
     REACHED("just reached: <steps>|just reached:", "刚刚到达： <各环节>|刚才没有到达任何环节"),
     PATH("in this order: <steps>", "先后经过： <各环节>"),
@@ -46,13 +46,13 @@ enum ScenarioSentence implements SentenceSyntax {
     FACT("fact <name> is <text>", "事实 <名称> 是 <文字>"),
     FACT_STARTS("fact <name> starts with <text>", "事实 <名称> 开头是 <文字>"),
     NO_FACT("no fact <name>", "没有事实 <名称>"),
-    TOLD(
+    NOTIFIED(
             "the applicant is told <notice>|the applicant is told <notice>, by <date time>",
             "申请人被告知 <通知>|申请人被告知 <通知> 期限 <日期 时间>"),
     NOT_RECORDED("the ledger records no <event>|the ledger records no <event> at <step>", "账本没有 <事件>|账本没有 <事件> 于 <环节>"),
     RECORDED("the ledger records <event>|the ledger records <event> at <step>", "账本记有 <事件>|账本记有 <事件> 于 <环节>"),
     ENDED("the case has ended", "办件已结束"),
-    GOES_ON("the case goes on", "办件未结束");
+    NOT_ENDED("the case goes on", "办件未结束");
 
     private final SentenceWording wording;
 
@@ -73,8 +73,8 @@ enum ScenarioSentence implements SentenceSyntax {
     @Override
     public boolean takesValues() {
         return switch (this) {
-            case USUAL, FILES, FILES_USUAL, ANSWERS, ANSWERS_USUAL, DOES, WORKS, MESSAGE -> true;
-            case FILING_REFUSED, STEP_REFUSED -> true;
+            case USUAL, SUBMITS, SUBMITS_USUAL, ANSWERS, ANSWERS_USUAL, DOES, WORKS, MESSAGE -> true;
+            case APPLICATION_REJECTED, STEP_REJECTED -> true;
             default -> false;
         };
     }

@@ -75,7 +75,7 @@ record WaitStateReader(
 
     private static OpenStep mapTask(ResultSet row) throws SQLException {
         String group = Objects.requireNonNullElse(row.getString("GROUP_"), "");
-        Reason staffReason = row.getString("ASSIGNEE_") == null ? Reason.QUEUE : Reason.IN_HAND;
+        Reason staffReason = row.getString("ASSIGNEE_") == null ? Reason.QUEUE : Reason.IN_PROGRESS;
         return new OpenStep(
                 row.getString("ID_"),
                 group.isEmpty() ? Reason.APPLICANT : staffReason,

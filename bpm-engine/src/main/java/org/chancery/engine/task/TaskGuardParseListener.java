@@ -51,7 +51,7 @@ public final class TaskGuardParseListener extends AbstractBpmnParseListener {
             if (element.getTagName().equals("callActivity")) {
                 calls.add(element.attribute("calledElement", ""));
             }
-            Set<String> responses = propertyValues(element, SeparationRule.DEFECTS_NOTICE);
+            Set<String> responses = propertyValues(element, SeparationRule.CORRECTION_NOTICE);
             responseTasks.addAll(responses);
             if (!responses.isEmpty()) {
                 findActivity(definition, id)

@@ -161,7 +161,7 @@ class BacktestServiceTest {
                 SubsidyModels.withEditedProcess("== 'good'", "== 'perfect'"),
                 new Uncertainty(Reason.STUCK, "found", ""),
                 SubsidyModels.withEditedProcess("${notify}", "${drop}"),
-                new Uncertainty(Reason.UNKNOWN_WORK, "refuse", ""),
+                new Uncertainty(Reason.UNKNOWN_HANDLER, "refuse", ""),
                 SubsidyModels.with(
                         SubsidyModels.withCountersignTask("plain", "PT1H"), "subsidy.bpmn", "targetDuration", "remark"),
                 new Uncertainty(Reason.NO_DURATION, "countersign", ""));
@@ -178,7 +178,7 @@ class BacktestServiceTest {
 
         assertThat(result(SubsidyModels.withEditedProcess(mappings, setting.formatted("amount")))
                         .uncertainties())
-                .containsExactly(new Count<>(new Uncertainty(Reason.UNKNOWN_WORK, "pay", ""), 3));
+                .containsExactly(new Count<>(new Uncertainty(Reason.UNKNOWN_HANDLER, "pay", ""), 3));
         ModelFiles notAsking = SubsidyModels.with(
                 SubsidyModels.FILES, "apply.form", "," + SubsidyModels.field("number", "income"), "");
         assertThat(result(notAsking).summary()).isEqualTo(new Summary(4, 0, 0, 0, 3));

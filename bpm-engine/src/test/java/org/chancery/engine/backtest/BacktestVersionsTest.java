@@ -86,7 +86,7 @@ class BacktestVersionsTest {
                         one -> one.uncertainty().map(Uncertainty::reason))
                 .containsExactly(
                         tuple(open, List.of(), Optional.of(Reason.OPEN)),
-                        tuple(modified, List.of(), Optional.of(Reason.BY_HAND)));
+                        tuple(modified, List.of(), Optional.of(Reason.MANUALLY_MODIFIED)));
     }
 
     @Test

@@ -56,7 +56,7 @@ class BpmnConstructConformanceTest {
                 construct.name(), construct.given(), construct.actions().toArray(String[]::new));
         CaseConformance honest = checkLastCase(fixture, before, new RecordForger(made).toBytes());
         assertThat(honest.findings()).isEmpty();
-        assertThat(honest.verdict()).isEqualTo(CaseConformance.Verdict.LAWFUL);
+        assertThat(honest.verdict()).isEqualTo(CaseConformance.Verdict.CONFORMANT);
         assertThat(honest.ended()).isPresent();
         for (Map.Entry<String, List<String>> forgery : construct.forgeries().entrySet()) {
             RecordForger forger = new RecordForger(made);

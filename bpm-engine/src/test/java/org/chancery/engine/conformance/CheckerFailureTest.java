@@ -114,7 +114,7 @@ class CheckerFailureTest {
             });
         });
         assertThat(resultsOf(checker, "plain")).hasSize(2).allSatisfy(result -> {
-            assertThat(result.verdict()).isEqualTo(Verdict.LAWFUL);
+            assertThat(result.verdict()).isEqualTo(Verdict.CONFORMANT);
         });
     }
 
@@ -219,6 +219,6 @@ class CheckerFailureTest {
         LedgerConformance checker = read(texts(IllegalStateException::new), records);
         assertThat(checker.result(failed).orElseThrow().deviations()).isEmpty();
         assertThat(checker.result(second.get("case").asText()).orElseThrow().verdict())
-                .isEqualTo(Verdict.LAWFUL);
+                .isEqualTo(Verdict.CONFORMANT);
     }
 }

@@ -20,7 +20,7 @@ class ErasureCheckerTest extends ErasureCheckerFixture {
         recordErased(unchanged());
         recordErased(unchanged()); // a voter that was offline
         assertThat(findings).isEmpty();
-        assertThat(checker.result(caseName).orElseThrow().verdict()).isEqualTo(CaseConformance.Verdict.LAWFUL);
+        assertThat(checker.result(caseName).orElseThrow().verdict()).isEqualTo(CaseConformance.Verdict.CONFORMANT);
     }
 
     @Test

@@ -54,14 +54,14 @@ class RecordOrderPropertyTest {
             List<byte[]> honest = new RecordForger(made).toBytes();
             assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, honest)
                             .verdict())
-                    .isEqualTo(CaseConformance.Verdict.LAWFUL);
+                    .isEqualTo(CaseConformance.Verdict.CONFORMANT);
             for (int run = 0; run < RUNS; run++) {
                 List<byte[]> other = run % 2 == 0 ? shuffle(honest, random) : swapTransitions(made, random);
                 if (!isSame(other, honest)) {
                     assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, other)
                                     .verdict())
                             .as("seed %d run %d: %s", seed, run, text(other))
-                            .isNotEqualTo(CaseConformance.Verdict.LAWFUL);
+                            .isNotEqualTo(CaseConformance.Verdict.CONFORMANT);
                 }
             }
         }

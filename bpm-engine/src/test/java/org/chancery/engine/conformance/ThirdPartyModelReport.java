@@ -57,7 +57,7 @@ final class ThirdPartyModelReport {
         for (CaseConformance result : results) {
             cases++;
             steps += result.steps();
-            conformant += result.verdict() == CaseConformance.Verdict.LAWFUL ? 1 : 0;
+            conformant += result.verdict() == CaseConformance.Verdict.CONFORMANT ? 1 : 0;
             new TreeSet<>(result.unchecked().stream().map(CheckerFinding::code).toList())
                     .forEach(code -> notChecked.merge(code, 1, Integer::sum));
             result.deviations().forEach(finding -> {

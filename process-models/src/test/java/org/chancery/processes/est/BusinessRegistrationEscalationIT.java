@@ -45,7 +45,7 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
                         WaitState::reason, WaitState::element, WaitState::group, WaitState::ahead, WaitState::others)
                 .containsExactly(Reason.QUEUE, "register", "amr", 2, 0);
         RETRY.run(() -> engine.tasks().claim(LI, task(LI, first).id()));
-        assertThat(waiting(first).reason()).isEqualTo(Reason.IN_HAND);
+        assertThat(waiting(first).reason()).isEqualTo(Reason.IN_PROGRESS);
         assertThat(waiting(third).ahead()).isEqualTo(1);
         suspend(second, true);
         assertThat(waiting(second).reason()).isEqualTo(Reason.SUSPENDED);

@@ -79,7 +79,7 @@ class CertificationPanel extends Div {
 
     private MessageBanner stateBanner(CaseCertificationService.Certification certification) {
         MessageBanner.Kind kind = switch (certification.state()) {
-            case SEALED -> MessageBanner.Kind.DONE;
+            case CERTIFIED -> MessageBanner.Kind.DONE;
             case DEVIATED, NOT_JUDGED -> MessageBanner.Kind.PROBLEM;
             case UNREAD, OPEN, AWAITING, NO_POLICY -> MessageBanner.Kind.NOTE;
         };

@@ -95,7 +95,7 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
             status.add(MessageBanner.problem(t("ledger.diverged.title"), t("ledger.diverged")));
         } else if (!ledgerStatus.quorum()) {
             status.add(MessageBanner.problem(t("ledger.noquorum.title"), t("ledger.noquorum")));
-        } else if (engine.availability() == EngineAvailability.NO_PERSON_KEYS) {
+        } else if (engine.availability() == EngineAvailability.NO_SUBJECT_KEYS) {
             status.add(MessageBanner.problem(t("ledger.nokeys.title"), t("ledger.nokeys")));
         }
         KeyValueList details = new KeyValueList()

@@ -125,7 +125,7 @@ public final class MailChannel implements NotificationChannel {
             return new SmtpDelivery().deliver(mail.get());
         } catch (MessagingException | IllegalArgumentException e) {
             LOG.warn("Failed to prepare a notification: {}", e.getClass().getSimpleName());
-            return Outcome.NOT_NOW;
+            return Outcome.RETRY_LATER;
         }
     }
 
@@ -241,9 +241,9 @@ public final class MailChannel implements NotificationChannel {
         private Outcome classifyFailure(String cause) {
             int reply = getLastReturnCode();
             Outcome outcome = switch (reply / 100) {
-                case 5 -> senderAccepted && reply != AUTH_REQUIRED ? Outcome.REFUSED : Outcome.NOT_NOW;
-                case 4 -> Outcome.NOT_NOW;
-                default -> dataStarted ? Outcome.UNKNOWN : Outcome.NOT_NOW;
+                case 5 -> senderAccepted && reply != AUTH_REQUIRED ? Outcome.REFUSED : Outcome.RETRY_LATER;
+                case 4 -> Outcome.RETRY_LATER;
+                default -> dataStarted ? Outcome.UNKNOWN : Outcome.RETRY_LATER;
             };
             // Log only the code: the reply text may contain the address.
             LOG.warn(

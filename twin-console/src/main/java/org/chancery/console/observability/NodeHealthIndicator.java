@@ -36,7 +36,7 @@ class NodeHealthIndicator implements HealthIndicator {
 
     private boolean canServe(EngineAvailability availability) {
         return switch (availability) {
-            case OPEN, NO_PERSON_KEYS, STANDBY -> true;
+            case OPEN, NO_SUBJECT_KEYS, STANDBY -> true;
             case DISK_FULL -> engine.ledger().status().quorum(); // otherwise its voter has stepped aside
             case CATCHING_UP, NO_DATABASE, NO_QUORUM, DIVERGED -> false;
         };

@@ -18,7 +18,7 @@ import org.chancery.engine.NodeWorkload;
 class NodeMetrics implements MeterBinder {
 
     private static final Set<EngineAvailability> LEADER_STATES =
-            EnumSet.of(EngineAvailability.OPEN, EngineAvailability.NO_PERSON_KEYS);
+            EnumSet.of(EngineAvailability.OPEN, EngineAvailability.NO_SUBJECT_KEYS);
 
     /** One workload query serves all metrics of a scrape. */
     private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(2);

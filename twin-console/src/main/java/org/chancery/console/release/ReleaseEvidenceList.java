@@ -16,7 +16,7 @@ class ReleaseEvidenceList extends UnorderedList {
 
     private enum Verdict {
         GOOD,
-        MIND,
+        WARNING,
         BLOCKS
     }
 
@@ -37,7 +37,7 @@ class ReleaseEvidenceList extends UnorderedList {
 
     private void addChecks(Evidence evidence) {
         Verdict verdict =
-                evidence.errors() > 0 ? Verdict.BLOCKS : evidence.warnings() > 0 ? Verdict.MIND : Verdict.GOOD;
+                evidence.errors() > 0 ? Verdict.BLOCKS : evidence.warnings() > 0 ? Verdict.WARNING : Verdict.GOOD;
         addItem(DraftTab.CHECKS, verdict, getTranslation("enact.checks", evidence.errors(), evidence.warnings()));
     }
 
@@ -45,7 +45,7 @@ class ReleaseEvidenceList extends UnorderedList {
         int total = evidence.scenarios().size();
         long failed = evidence.failedScenarios();
         if (total == 0) {
-            addItem(DraftTab.SCENARIOS, Verdict.MIND, getTranslation("enact.scenarios.none"));
+            addItem(DraftTab.SCENARIOS, Verdict.WARNING, getTranslation("enact.scenarios.none"));
         } else {
             Verdict verdict = failed > 0 ? Verdict.BLOCKS : Verdict.GOOD;
             addItem(DraftTab.SCENARIOS, verdict, getTranslation("enact.scenarios", total - failed, total));
@@ -57,14 +57,14 @@ class ReleaseEvidenceList extends UnorderedList {
         long outcomes = evidence.changes(Severity.CHANGES_OUTCOMES);
         addItem(
                 DraftTab.CHANGES,
-                breaking + outcomes > 0 ? Verdict.MIND : Verdict.GOOD,
+                breaking + outcomes > 0 ? Verdict.WARNING : Verdict.GOOD,
                 getTranslation("enact.changes", breaking, outcomes, evidence.changes(Severity.COSMETIC)));
     }
 
     private void addBacktest(BacktestService.Summary run) {
         addItem(
                 DraftTab.BACKTEST,
-                run.changed() + run.undecided() > 0 ? Verdict.MIND : Verdict.GOOD,
+                run.changed() + run.undecided() > 0 ? Verdict.WARNING : Verdict.GOOD,
                 getTranslation(
                         "enact.backtest", run.cases(), run.changed(), run.better(), run.worse(), run.undecided()));
     }
@@ -74,7 +74,7 @@ class ReleaseEvidenceList extends UnorderedList {
                 evidence.changes(Severity.BREAKS_RUNNING_CASES) + evidence.changes(Severity.CHANGES_OUTCOMES) > 0;
         addItem(
                 DraftTab.BACKTEST,
-                needed ? Verdict.MIND : Verdict.GOOD,
+                needed ? Verdict.WARNING : Verdict.GOOD,
                 getTranslation(needed ? "enact.backtest.missing" : "enact.backtest.needless"));
     }
 

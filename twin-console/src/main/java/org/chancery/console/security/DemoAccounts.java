@@ -45,7 +45,7 @@ public final class DemoAccounts {
             new DemoUser("admin", "高远", "Gao Yuan", "office", Role.ADMINISTRATOR, Set.of()),
             new DemoUser("admin2", "唐悦", "Tang Yue", "office", Role.ADMINISTRATOR, Set.of()));
 
-    private static final Set<Role> ALSO_CLERKS = Set.of(Role.SUPERVISOR, Role.CITY_OPERATOR);
+    private static final Set<Role> ROLES_IMPLYING_CLERK = Set.of(Role.SUPERVISOR, Role.CITY_OPERATOR);
 
     private DemoAccounts() {}
 
@@ -68,7 +68,7 @@ public final class DemoAccounts {
                         "p-" + UUID.randomUUID(),
                         Map.of("zh", demo.zh(), "en", demo.en()),
                         demo.organisation(),
-                        ALSO_CLERKS.contains(demo.role()) ? Set.of(demo.role(), Role.CLERK) : Set.of(demo.role()),
+                        ROLES_IMPLYING_CLERK.contains(demo.role()) ? Set.of(demo.role(), Role.CLERK) : Set.of(demo.role()),
                         demo.groups(),
                         true));
             }

@@ -14,7 +14,7 @@ import org.chancery.engine.ShardRegistry;
 public record ShardState(String shard, Optional<EngineAvailability> availability) {
 
     private static final Set<EngineAvailability> WRITABLE =
-            Set.of(EngineAvailability.OPEN, EngineAvailability.NO_PERSON_KEYS, EngineAvailability.STANDBY);
+            Set.of(EngineAvailability.OPEN, EngineAvailability.NO_SUBJECT_KEYS, EngineAvailability.STANDBY);
 
     public static ShardState of(ShardRegistry.Shard shard) {
         return new ShardState(shard.name(), shard.engine().map(Engine::availability));

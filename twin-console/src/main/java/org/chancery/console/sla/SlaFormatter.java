@@ -85,7 +85,7 @@ public record SlaFormatter(MessageBundles texts, DateTimeFormats time, Locale lo
             case SUSPENDED -> message("waiting.suspended");
             case STUCK -> step.isEmpty() ? message("waiting.stuck.unnamed") : message("waiting.stuck", step);
             case APPLICANT -> message(waiting.mine() ? "waiting.you" : "waiting.applicant", step);
-            case IN_HAND -> message("waiting.in-hand", step, office);
+            case IN_PROGRESS -> message("waiting.in-hand", step, office);
             case SYSTEM -> step.isEmpty() ? message("waiting.system.unnamed") : message("waiting.system", step);
             case QUEUE ->
                 switch (waiting.ahead()) {

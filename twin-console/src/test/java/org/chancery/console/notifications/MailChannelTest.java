@@ -119,9 +119,9 @@ class MailChannelTest {
     void nothingGoesInClearOrToAServerThatCannotProveItsName() {
         server.start();
         assertThat(channel(server.getSmtp().getPort(), Security.STARTTLS).send(letter("en")))
-                .isEqualTo(Outcome.NOT_NOW);
+                .isEqualTo(Outcome.RETRY_LATER);
         assertThat(channel(server.getSmtps().getPort(), Security.TLS).send(letter("en")))
-                .isEqualTo(Outcome.NOT_NOW);
+                .isEqualTo(Outcome.RETRY_LATER);
         assertThat(server.getReceivedMessages()).isEmpty();
         assertThatThrownBy(() -> new SmtpProperties("h", 25, Security.NONE, "u", "file", "a@b", "", Duration.ZERO))
                 .hasMessageContaining("unencrypted");
@@ -130,12 +130,12 @@ class MailChannelTest {
     /** @param reply the reply to the line with this prefix; if absent, the server disconnects there */
     @ParameterizedTest
     @CsvSource({
-        "MAIL, 530 sign in first, NOT_NOW",
-        "RCPT, 450 greylisted, NOT_NOW",
-        "RCPT, 530 sign in first, NOT_NOW",
+        "MAIL, 530 sign in first, RETRY_LATER",
+        "RCPT, 450 greylisted, RETRY_LATER",
+        "RCPT, 530 sign in first, RETRY_LATER",
         "RCPT, 550 no such user founder@example.org, REFUSED",
-        "DATA, , NOT_NOW",
-        "., 451 try later, NOT_NOW",
+        "DATA, , RETRY_LATER",
+        "., 451 try later, RETRY_LATER",
         "., 554 spam, REFUSED",
         "., , UNKNOWN",
         "QUIT, , SENT"
@@ -186,7 +186,7 @@ class MailChannelTest {
     void silentServerTimesOut(Security security) throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             MailChannel channel = channel(silent.getLocalPort(), security, Duration.ofMillis(200));
-            assertThat(channel.send(letter("en"))).isEqualTo(Outcome.NOT_NOW);
+            assertThat(channel.send(letter("en"))).isEqualTo(Outcome.RETRY_LATER);
         }
     }
 }

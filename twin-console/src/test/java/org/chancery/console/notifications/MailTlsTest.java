@@ -83,14 +83,14 @@ class MailTlsTest {
     @ParameterizedTest
     @CsvSource({"STARTTLS", "TLS"})
     void nothingIsSentToAServerWithTheWrongName(Security security) throws Exception {
-        assertThat(send("127.0.0.1", security, PASSWORD)).isEqualTo(Outcome.NOT_NOW);
+        assertThat(send("127.0.0.1", security, PASSWORD)).isEqualTo(Outcome.RETRY_LATER);
         assertThat(received).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"STARTTLS", "TLS"})
     void wrongPasswordLosesNoNotification(Security security) throws Exception {
-        assertThat(send("localhost", security, "stale")).isEqualTo(Outcome.NOT_NOW);
+        assertThat(send("localhost", security, "stale")).isEqualTo(Outcome.RETRY_LATER);
         assertThat(received).anyMatch(line -> line.startsWith("AUTH")).doesNotContain("DATA");
     }
 

@@ -103,7 +103,7 @@ public interface ProcessMiningService {
             Duration repeatTime) {
 
         public TargetStatus status() {
-            return step.target().isEmpty() ? TargetStatus.UNJUDGED : TargetStatus.of(completed, overTarget);
+            return step.target().isEmpty() ? TargetStatus.NOT_ASSESSED : TargetStatus.of(completed, overTarget);
         }
     }
 }

@@ -38,7 +38,7 @@ public interface StatisticsService {
     /** Rates a step's durations against its own target, never against other steps. */
     enum TargetStatus {
         /** The step has no target or was not completed in the period. */
-        UNJUDGED,
+        NOT_ASSESSED,
         /** At least 90 per cent of instances met the target. */
         WITHIN,
         /** The median meets the target, but the 90th percentile does not. */
@@ -49,7 +49,7 @@ public interface StatisticsService {
         /** Derives the status from counts, so it is exact. */
         static TargetStatus of(DurationHistogram completed, long overTarget) {
             if (completed.count() == 0) {
-                return UNJUDGED;
+                return NOT_ASSESSED;
             }
             long within = completed.count() - overTarget;
             if (within < completed.rank(50)) {
@@ -79,7 +79,7 @@ public interface StatisticsService {
             CurrentLoad current) {
 
         public TargetStatus status() {
-            return target.isEmpty() ? TargetStatus.UNJUDGED : TargetStatus.of(completed, overTarget);
+            return target.isEmpty() ? TargetStatus.NOT_ASSESSED : TargetStatus.of(completed, overTarget);
         }
 
         /** Returns the sum of these and other statistics for the same step. */

@@ -72,7 +72,7 @@ enum HeatMapMode {
 
     static Note statusNote(TargetStatus status, String text) {
         return switch (status) {
-            case UNJUDGED -> new Note("plain", "", text);
+            case NOT_ASSESSED -> new Note("plain", "", text);
             case WITHIN -> new Note("within", "check", text);
             case SOMETIMES_OVER -> new Note("sometimes", "warning", text);
             case OVER -> new Note("over", "late", text);

@@ -32,7 +32,7 @@ class HeatMapPanel extends Div {
     private Stream<Note> legend(HeatMapMode mode) {
         return switch (mode) {
             case DURATION ->
-                Stream.of(TargetStatus.OVER, TargetStatus.SOMETIMES_OVER, TargetStatus.WITHIN, TargetStatus.UNJUDGED)
+                Stream.of(TargetStatus.OVER, TargetStatus.SOMETIMES_OVER, TargetStatus.WITHIN, TargetStatus.NOT_ASSESSED)
                         .map(status -> HeatMapMode.statusNote(status, getTranslation("figures.legend." + status)));
             case FREQUENCY ->
                 Stream.of("often-1", "often-2", "often-3")
@@ -46,7 +46,7 @@ class HeatMapPanel extends Div {
 
     /** Shows a duration with its status icon and an accessible label. */
     static Span durationBadge(TargetStatus status, String duration) {
-        if (status == TargetStatus.UNJUDGED) {
+        if (status == TargetStatus.NOT_ASSESSED) {
             return new Span(duration);
         }
         Span badge = badge(HeatMapMode.statusNote(status, duration));

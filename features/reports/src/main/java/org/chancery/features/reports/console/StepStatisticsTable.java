@@ -67,7 +67,7 @@ class StepStatisticsTable extends Div {
         TargetStatus status = step.status();
         return Stream.of(
                         Stream.<Component>of(
-                                status == TargetStatus.UNJUDGED
+                                status == TargetStatus.NOT_ASSESSED
                                         ? new Span(StatisticsFormatter.NONE)
                                         : HeatMapPanel.badge(HeatMapMode.statusNote(
                                                 status, getTranslation("figures.standing." + status))),

@@ -112,7 +112,7 @@ class StatisticsServiceTest {
         assertThat(step("check").overTarget()).isEqualTo(2);
         assertThat(step("tax").completed().percentile(50)).contains(ofHours(9));
         assertThat(step("tax").status()).isEqualTo(TargetStatus.WITHIN);
-        assertThat(step("inspect").status()).isEqualTo(TargetStatus.UNJUDGED);
+        assertThat(step("inspect").status()).isEqualTo(TargetStatus.NOT_ASSESSED);
         assertThat(step("inspect").interrupted()).isEqualTo(3);
         assertThat(step("inspect").completed().count()).isZero();
         assertThat(step("done").completed().count()).isEqualTo(3);

@@ -22,7 +22,7 @@ public interface CrossShardCityCaseService extends CityCaseService, CrossShardSe
         for (Engine shard : shards().engines()) {
             EngineAvailability state = shard.availability();
             if (jobs.size() < limit
-                    && (state == EngineAvailability.OPEN || state == EngineAvailability.NO_PERSON_KEYS)) {
+                    && (state == EngineAvailability.OPEN || state == EngineAvailability.NO_SUBJECT_KEYS)) {
                 jobs.addAll(shard.service(CityCaseService.class).fetchAndLock(topics, lock, limit - jobs.size()));
             }
         }

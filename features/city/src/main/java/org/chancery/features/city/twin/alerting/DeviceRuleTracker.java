@@ -22,7 +22,7 @@ final class DeviceRuleTracker {
     String subject;
 
     private final ThresholdWindow window;
-    private Status status = Status.CALM;
+    private Status status = Status.NORMAL;
     private double value;
     private Instant lastCounted = Instant.MIN;
 
@@ -73,7 +73,7 @@ final class DeviceRuleTracker {
             if (status != Status.BREACHED || value <= limit()) {
                 boolean debounced =
                         observedSilence > limit() + threshold.debounce().toSeconds();
-                status = debounced ? Status.BREACHED : observedSilence > limit() ? Status.STIRRED : Status.CALM;
+                status = debounced ? Status.BREACHED : observedSilence > limit() ? Status.PENDING : Status.NORMAL;
             }
         }
     }
@@ -83,7 +83,7 @@ final class DeviceRuleTracker {
     }
 
     boolean isPendingOrBreached() {
-        return status == Status.STIRRED || status == Status.BREACHED;
+        return status == Status.PENDING || status == Status.BREACHED;
     }
 
     double value() {

@@ -67,7 +67,7 @@ final class EntityWriter {
     }
 
     static NgsiException notLeader() {
-        return Kind.NOT_LEADING.exception("This node currently knows of no leader that runs the city."
+        return Kind.NOT_LEADER.exception("This node currently knows of no leader that runs the city."
                 + " Nothing was changed. Send it again in a few seconds, here or to another node.");
     }
 

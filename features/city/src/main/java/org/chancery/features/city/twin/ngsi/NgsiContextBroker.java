@@ -143,7 +143,7 @@ public final class NgsiContextBroker implements NgsiService, AutoCloseable {
         try {
             return Optional.of(dispatch(new NgsiExchange(envelope, readModels.apply(envelope.actor()))));
         } catch (NgsiException problem) {
-            return problem.is(Kind.NOT_LEADING) ? Optional.empty() : Optional.of(problem.toResponse());
+            return problem.is(Kind.NOT_LEADER) ? Optional.empty() : Optional.of(problem.toResponse());
         } catch (RuntimeException e) {
             return Optional.of(toProblem(e).toResponse());
         } finally {

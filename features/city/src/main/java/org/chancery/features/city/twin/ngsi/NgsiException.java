@@ -27,7 +27,7 @@ final class NgsiException extends RuntimeException {
         MEDIA_TYPE(415, "Unsupported Media Type", false),
         UNAVAILABLE(503, "Service Unavailable", false),
         /** Thrown only before anything is appended, so the write can be retried on another node. */
-        NOT_LEADING(503, "Service Unavailable", false),
+        NOT_LEADER(503, "Service Unavailable", false),
         UNKNOWN_OUTCOME(504, "Gateway Timeout", false);
 
         private final int status;
@@ -84,7 +84,7 @@ final class NgsiException extends RuntimeException {
     }
 
     NgsiService.Response toResponse() {
-        Map<String, String> headers = is(Kind.UNAVAILABLE) || is(Kind.NOT_LEADING)
+        Map<String, String> headers = is(Kind.UNAVAILABLE) || is(Kind.NOT_LEADER)
                 ? Map.of("Content-Type", NgsiMediaType.JSON.type, "Retry-After", "5")
                 : Map.of("Content-Type", NgsiMediaType.JSON.type);
         return new NgsiService.Response(kind.status, headers, NgsiJson.write(toJson()));
