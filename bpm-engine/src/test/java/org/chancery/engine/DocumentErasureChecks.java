@@ -186,7 +186,7 @@ abstract class DocumentErasureChecks extends AbstractCaseDocumentChecks {
         documentService.saveDraft(applicant, task, form);
         byte[] row;
         try (Connection connection = DatabaseFixture.connect(node.databaseConfig())) {
-            String sql = "select SEALED_ from CH_DRAFT where TASK_ID_ = ?";
+            String sql = "select CIPHERTEXT_ from CH_DRAFT where TASK_ID_ = ?";
             row = Jdbc.query(connection, sql, found -> found.getBytes(1), task).getFirst();
         }
 

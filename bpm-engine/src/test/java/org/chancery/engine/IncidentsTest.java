@@ -230,7 +230,7 @@ class IncidentsTest {
 
         fixture.operations().saveNote(OPERATOR, cause, "The tall widow rang twice");
         assertThat(causes().getFirst().note().orElseThrow().text()).isEqualTo("The tall widow rang twice");
-        assertThat(queryAsText("select BY_, SEALED_ from CH_CAUSE_NOTE")).doesNotContain("widow");
+        assertThat(queryAsText("select BY_, CIPHERTEXT_ from CH_INCIDENT_NOTE")).doesNotContain("widow");
         fixture.node.keys.erase(FOUNDER.personId());
         assertThat(causes().getFirst().note()).isEmpty();
         fixture.operations().saveNote(OPERATOR, cause, "The post office is being asked");
@@ -244,7 +244,7 @@ class IncidentsTest {
         createStuckCases(1);
         fixture.operations().saveNote(OPERATOR, causes().getFirst().id(), "The post office is being asked");
         fixture.inTransaction(
-                connection -> Jdbc.update(connection, "update CH_CAUSE_NOTE set SEALED_ = ?", (Object) new byte[1]));
+                connection -> Jdbc.update(connection, "update CH_INCIDENT_NOTE set CIPHERTEXT_ = ?", (Object) new byte[1]));
         assertThat(causes()).extracting(Cause::note).containsExactly(Optional.empty());
     }
 
@@ -277,10 +277,10 @@ class IncidentsTest {
         try (Connection directConnection = DatabaseFixture.connect(fixture.node.databaseConfig());
                 Statement statement = directConnection.createStatement()) {
             statement.execute("update CH_BATCH set BY_ = 'somebody else'");
-            statement.execute("delete from CH_HAND");
+            statement.execute("delete from CH_STEP_PARTICIPANT");
             assertThat(fixture.engine.audit(AUDITOR).differences())
                     .extracting(AuditReport.Difference::table)
-                    .containsExactlyInAnyOrder("CH_BATCH", "CH_HAND");
+                    .containsExactlyInAnyOrder("CH_BATCH", "CH_STEP_PARTICIPANT");
         }
     }
 

@@ -104,9 +104,9 @@ class ReleaseRestartTest {
 
         try (Connection connection = DatabaseFixture.connect(config.database());
                 Statement statement = connection.createStatement()) {
-            statement.execute("insert into CH_ENACTMENT_STEP select ENACTMENT_, 'APPROVED', 'p-colleague', ORG_, ROLE_,"
-                    + " AT_, REASON_, RECORD_ from CH_ENACTMENT_STEP");
-            statement.execute("update CH_ENACTMENT set STATE_ = 'APPROVED', DUE_AT_ = 1");
+            statement.execute("insert into CH_RELEASE_STEP select RELEASE_, 'APPROVED', 'p-colleague', ORG_, ROLE_,"
+                    + " AT_, REASON_, RECORD_ from CH_RELEASE_STEP");
+            statement.execute("update CH_RELEASE set STATE_ = 'APPROVED', DUE_AT_ = 1");
         }
         assertThat(releaseDriver.engine().audit(AUDITOR).differences()).isNotEmpty();
 
@@ -123,7 +123,7 @@ class ReleaseRestartTest {
         String forged = releaseDriver.release(releaseDriver.createDraft(), IMMEDIATELY);
         try (Connection connection = DatabaseFixture.connect(config.database());
                 Statement statement = connection.createStatement()) {
-            statement.execute("update CH_ENACTMENT set MIGRATE_AT_ = 1");
+            statement.execute("update CH_RELEASE set MIGRATE_AT_ = 1");
         }
         String later = releaseDriver.release(
                 releaseDriver.createDraft(),

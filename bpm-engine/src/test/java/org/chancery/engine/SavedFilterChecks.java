@@ -44,7 +44,7 @@ abstract class SavedFilterChecks extends AbstractInboxChecks {
         List<String> rows = transactions()
                 .run(connection -> Jdbc.query(
                         connection,
-                        "select SEALED_ from CH_FILTER",
+                        "select CIPHERTEXT_ from CH_FILTER",
                         row -> new String(row.getBytes(1), StandardCharsets.ISO_8859_1)));
         assertThat(rows).hasSize(2).noneMatch(row -> row.contains("secret") || row.contains("shared"));
 

@@ -43,7 +43,7 @@ record BatchRepository(Connection connection) {
     void insert(String id, Request request, String service, OperationContext operation, Instant now, List<Item> items) {
         Jdbc.update(
                 connection,
-                "insert into CH_BATCH (ID_, ACT_, SUBJECT_, SERVICE_, FROM_, TO_, RENAMED_, GROUND_, BY_, ORG_, ROLE_, AT_,"
+                "insert into CH_BATCH (ID_, ACTION_, SUBJECT_, SERVICE_, FROM_, TO_, RENAMED_, REASON_, BY_, ORG_, ROLE_, AT_,"
                         + " STATE_, TOTAL_, DONE_, FAILED_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 id,
                 request.act(),
@@ -68,7 +68,7 @@ record BatchRepository(Connection connection) {
                 .approval()
                 .ifPresent(approval -> Jdbc.update(
                         connection,
-                        "insert into CH_BATCH_MANDATE (BATCH_, ENACTMENT_, PROPOSER_, APPROVER_) values (?, ?, ?, ?)",
+                        "insert into CH_BATCH_APPROVAL (BATCH_, RELEASE_, PROPOSER_, APPROVER_) values (?, ?, ?, ?)",
                         id,
                         approval.releaseId(),
                         approval.proposer(),
@@ -76,7 +76,7 @@ record BatchRepository(Connection connection) {
         for (int position = 0; position < items.size(); position++) {
             Jdbc.update(
                     connection,
-                    "insert into CH_BATCH_ITEM (BATCH_, PLACE_, ITEM_, CASE_, STATE_) values (?, ?, ?, ?, ?)",
+                    "insert into CH_BATCH_ITEM (BATCH_, ORDINAL_, ITEM_, CASE_, STATE_) values (?, ?, ?, ?, ?)",
                     id,
                     position,
                     items.get(position).id(),
@@ -98,14 +98,14 @@ record BatchRepository(Connection connection) {
     }
 
     List<StoredBatch> findBySubject(String subject, BatchAction action) {
-        return query("where SUBJECT_ = ? and ACT_ = ?", subject, action);
+        return query("where SUBJECT_ = ? and ACTION_ = ?", subject, action);
     }
 
     /** Returns the batches that apply a release's transitional rule. */
     List<StoredBatch> findByRelease(String releaseId) {
         return Jdbc.strings(
                         connection,
-                        "select BATCH_ from CH_BATCH_MANDATE where ENACTMENT_ = ? order by BATCH_",
+                        "select BATCH_ from CH_BATCH_APPROVAL where RELEASE_ = ? order by BATCH_",
                         releaseId)
                 .stream()
                 .flatMap(id -> findById(id).stream())
@@ -121,7 +121,7 @@ record BatchRepository(Connection connection) {
     List<String> findCompletedCases(String id) {
         return Jdbc.strings(
                 connection,
-                "select CASE_ from CH_BATCH_ITEM where BATCH_ = ? and STATE_ = ? order by PLACE_",
+                "select CASE_ from CH_BATCH_ITEM where BATCH_ = ? and STATE_ = ? order by ORDINAL_",
                 id,
                 DONE);
     }
@@ -140,8 +140,8 @@ record BatchRepository(Connection connection) {
     List<PendingItem> findPending(String id, int limit) {
         return Jdbc.query(
                 connection,
-                "select PLACE_, ITEM_, CASE_ from CH_BATCH_ITEM where BATCH_ = ? and STATE_ = ?"
-                        + " order by PLACE_ fetch first ? rows only",
+                "select ORDINAL_, ITEM_, CASE_ from CH_BATCH_ITEM where BATCH_ = ? and STATE_ = ?"
+                        + " order by ORDINAL_ fetch first ? rows only",
                 row -> new PendingItem(row.getInt(1), row.getString(2), row.getString(3)),
                 id,
                 WAITING,
@@ -165,7 +165,7 @@ record BatchRepository(Connection connection) {
                 && Jdbc.update(
                                 connection,
                                 "update CH_BATCH_ITEM set STATE_ = ?, CODE_ = ?, ELEMENT_ = ?"
-                                        + " where BATCH_ = ? and PLACE_ = ? and STATE_ = ?",
+                                        + " where BATCH_ = ? and ORDINAL_ = ? and STATE_ = ?",
                                 failure.isPresent() ? FAILED : DONE,
                                 failure.map(Failure::code).orElse(""),
                                 failure.map(Failure::element).orElse(""),
@@ -189,9 +189,9 @@ record BatchRepository(Connection connection) {
     List<FailedItem> findFailures(String id) {
         return Jdbc.query(
                 connection,
-                "select PLACE_, STATE_, CASE_, CODE_, ELEMENT_ from CH_BATCH_ITEM b where BATCH_ = ? and (STATE_ = ? or"
+                "select ORDINAL_, STATE_, CASE_, CODE_, ELEMENT_ from CH_BATCH_ITEM b where BATCH_ = ? and (STATE_ = ? or"
                         + " STATE_ = ? and exists (select 1 from ACT_RU_INCIDENT i where i.CONFIGURATION_ = b.ITEM_))"
-                        + " order by PLACE_",
+                        + " order by ORDINAL_",
                 row -> {
                     boolean rejected = row.getString(2).equals(FAILED);
                     String code = rejected ? row.getString(4) : "operation.stuck-again";
@@ -207,7 +207,7 @@ record BatchRepository(Connection connection) {
     void requeue(Batch batch, List<FailedItem> items, OperationContext operation) {
         Jdbc.update(
                 connection,
-                "update CH_BATCH set DONE_ = ?, FAILED_ = ?, GROUND_ = ?, BY_ = ?, ORG_ = ?, ROLE_ = ? where ID_ = ?",
+                "update CH_BATCH set DONE_ = ?, FAILED_ = ?, REASON_ = ?, BY_ = ?, ORG_ = ?, ROLE_ = ? where ID_ = ?",
                 batch.total() - items.size(),
                 0,
                 operation.reason(),
@@ -217,7 +217,7 @@ record BatchRepository(Connection connection) {
                 batch.id());
         items.forEach(item -> Jdbc.update(
                 connection,
-                "update CH_BATCH_ITEM set STATE_ = ? where BATCH_ = ? and PLACE_ = ?",
+                "update CH_BATCH_ITEM set STATE_ = ? where BATCH_ = ? and ORDINAL_ = ?",
                 WAITING,
                 batch.id(),
                 item.position()));
@@ -231,13 +231,13 @@ record BatchRepository(Connection connection) {
         Batch batch = new Batch(
                 row.getString("ID_"),
                 new Request(
-                        BatchAction.valueOf(row.getString("ACT_")),
+                        BatchAction.valueOf(row.getString("ACTION_")),
                         row.getString("SUBJECT_"),
                         row.getInt("FROM_"),
                         row.getInt("TO_"),
                         renamed),
                 row.getString("SERVICE_"),
-                Reason.valueOf(row.getString("GROUND_")),
+                Reason.valueOf(row.getString("REASON_")),
                 row.getString("BY_"),
                 Instant.ofEpochMilli(row.getLong("AT_")),
                 State.valueOf(row.getString("STATE_")),
@@ -256,7 +256,7 @@ record BatchRepository(Connection connection) {
     private Optional<OperationContext.ReleaseApproval> findReleaseApproval(String id) {
         return Jdbc.first(
                 connection,
-                "select ENACTMENT_, PROPOSER_, APPROVER_ from CH_BATCH_MANDATE where BATCH_ = ?",
+                "select RELEASE_, PROPOSER_, APPROVER_ from CH_BATCH_APPROVAL where BATCH_ = ?",
                 row -> new OperationContext.ReleaseApproval(row.getString(1), row.getString(2), row.getString(3)),
                 id);
     }

@@ -27,7 +27,7 @@ import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
- * Stores notes on incident causes in {@code CH_CAUSE_NOTE}. A note is encrypted with the keys of its author and of all
+ * Stores notes on incident causes in {@code CH_INCIDENT_NOTE}. A note is encrypted with the keys of its author and of all
  * data subjects in the cause's oldest cases, so erasing any of them erases the note. A cause may have too many cases
  * for one joint key, so a note that quotes personal data from any of them is also rejected.
  */
@@ -62,8 +62,8 @@ record IncidentNoteStore(
     }
 
     private static void upsert(Connection connection, Object... values) {
-        String update = "update CH_CAUSE_NOTE set SEALED_ = ?, BY_ = ?, AT_ = ? where CAUSE_ = ?";
-        String insert = "insert into CH_CAUSE_NOTE (SEALED_, BY_, AT_, CAUSE_) values (?, ?, ?, ?)";
+        String update = "update CH_INCIDENT_NOTE set CIPHERTEXT_ = ?, BY_ = ?, AT_ = ? where CAUSE_ = ?";
+        String insert = "insert into CH_INCIDENT_NOTE (CIPHERTEXT_, BY_, AT_, CAUSE_) values (?, ?, ?, ?)";
         if (Jdbc.update(connection, update, values) == 0) {
             Jdbc.update(connection, insert, values);
         }
@@ -74,7 +74,7 @@ record IncidentNoteStore(
         record Row(byte[] ciphertext, String by, Instant at) {}
         return Jdbc.first(
                         connection,
-                        "select SEALED_, BY_, AT_ from CH_CAUSE_NOTE where CAUSE_ = ?",
+                        "select CIPHERTEXT_, BY_, AT_ from CH_INCIDENT_NOTE where CAUSE_ = ?",
                         row -> new Row(row.getBytes(1), row.getString(2), Instant.ofEpochMilli(row.getLong(3))),
                         cause)
                 .flatMap(row -> decrypt(cause, row.ciphertext()).map(text -> new Note(text, row.by(), row.at())));

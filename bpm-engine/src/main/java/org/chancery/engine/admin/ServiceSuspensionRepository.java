@@ -34,7 +34,7 @@ public final class ServiceSuspensionRepository {
     }
 
     static boolean isSuspended(Connection connection, String service) {
-        return Jdbc.exists(connection, "select 1 from CH_SERVICE_STOP where SERVICE_ = ?", service);
+        return Jdbc.exists(connection, "select 1 from CH_SERVICE_SUSPENSION where SERVICE_ = ?", service);
     }
 
     static void setSuspended(
@@ -46,9 +46,9 @@ public final class ServiceSuspensionRepository {
             throw new AlreadyDone(suspended ? "operation.suspended-already" : "operation.not-suspended", Map.of());
         }
         if (suspended) {
-            Jdbc.update(connection, "insert into CH_SERVICE_STOP (SERVICE_, AT_) values (?, ?)", service, now);
+            Jdbc.update(connection, "insert into CH_SERVICE_SUSPENSION (SERVICE_, AT_) values (?, ?)", service, now);
         } else {
-            Jdbc.update(connection, "delete from CH_SERVICE_STOP where SERVICE_ = ?", service);
+            Jdbc.update(connection, "delete from CH_SERVICE_SUSPENSION where SERVICE_ = ?", service);
         }
         operation.record(
                 connection,

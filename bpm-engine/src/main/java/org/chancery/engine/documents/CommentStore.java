@@ -48,7 +48,7 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
     private Comment mapComment(ResultSet row) throws SQLException {
         String id = row.getString("ID_");
         boolean withdrawn = Jdbc.instant(row, "WITHDRAWN_AT_").isPresent();
-        byte[] ciphertext = row.getBytes("SEALED_");
+        byte[] ciphertext = row.getBytes("CIPHERTEXT_");
         Optional<String> text = withdrawn
                 ? Optional.empty()
                 : context.decrypt(encryptionContext(row.getString("CASE_NUMBER_"), id), ciphertext)
@@ -85,7 +85,7 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
             Instant now = context.clock().instant();
             Jdbc.update(
                     connection,
-                    "insert into CH_COMMENT (CASE_NUMBER_, ID_, SEALED_, BY_, ORG_, AT_) values (?, ?, ?, ?, ?, ?)",
+                    "insert into CH_COMMENT (CASE_NUMBER_, ID_, CIPHERTEXT_, BY_, ORG_, AT_) values (?, ?, ?, ?, ?, ?)",
                     number,
                     id,
                     ciphertext,

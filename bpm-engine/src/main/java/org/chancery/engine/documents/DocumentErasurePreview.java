@@ -38,7 +38,7 @@ public record DocumentErasurePreview(Connection connection, SubjectKeyStore keys
         record Found(Set<String> persons, String by, String organisation, Instant at) {}
         return Jdbc.query(
                         connection,
-                        "select SEALED_, BY_, ORG_, AT_ from " + table
+                        "select CIPHERTEXT_, BY_, ORG_, AT_ from " + table
                                 + " where CASE_NUMBER_ = ? and WITHDRAWN_AT_ is null",
                         row -> new Found(
                                 JointKey.readSubjects(row.getBytes(1)),

@@ -40,7 +40,7 @@ record DocumentRow(
                         row.getString("ADDRESS_"),
                         Type.valueOf(row.getString("TYPE_")),
                         row.getInt("SIZE_"),
-                        row.getBytes("SEALED_"),
+                        row.getBytes("CIPHERTEXT_"),
                         row.getString("COMMITMENT_"),
                         row.getInt("SCANNED_") == 1,
                         row.getString("BY_"),
@@ -60,7 +60,7 @@ record DocumentRow(
     void insert(Connection connection, String number) {
         Jdbc.update(
                 connection,
-                "insert into CH_DOCUMENT (CASE_NUMBER_, ID_, ADDRESS_, TYPE_, SIZE_, SEALED_, COMMITMENT_, SCANNED_,"
+                "insert into CH_DOCUMENT (CASE_NUMBER_, ID_, ADDRESS_, TYPE_, SIZE_, CIPHERTEXT_, COMMITMENT_, SCANNED_,"
                         + " BY_, ORG_, AT_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 number,
                 id,

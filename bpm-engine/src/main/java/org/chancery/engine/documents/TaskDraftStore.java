@@ -142,7 +142,7 @@ record TaskDraftStore(
     private Optional<Draft> load(Connection connection, String person, String taskId) {
         return Jdbc.query(
                         connection,
-                        "select SEALED_, SAVED_AT_ from CH_DRAFT where TASK_ID_ = ? and PERSON_ID_ = ?",
+                        "select CIPHERTEXT_, SAVED_AT_ from CH_DRAFT where TASK_ID_ = ? and PERSON_ID_ = ?",
                         row -> new Draft(
                                 decrypt(person, taskId, row.getBytes(1)), Instant.ofEpochMilli(row.getLong(2))),
                         taskId,
@@ -176,10 +176,10 @@ record TaskDraftStore(
             return;
         }
         Object[] row = {toJson(encrypted), context.clock().instant(), taskId, actor.personId()};
-        if (Jdbc.update(connection, "update CH_DRAFT set SEALED_ = ?, SAVED_AT_ = ?" + byKey, row) == 0) {
+        if (Jdbc.update(connection, "update CH_DRAFT set CIPHERTEXT_ = ?, SAVED_AT_ = ?" + byKey, row) == 0) {
             Jdbc.update(
                     connection,
-                    "insert into CH_DRAFT (SEALED_, SAVED_AT_, TASK_ID_, PERSON_ID_) values (?, ?, ?, ?)",
+                    "insert into CH_DRAFT (CIPHERTEXT_, SAVED_AT_, TASK_ID_, PERSON_ID_) values (?, ?, ?, ?)",
                     row);
         }
     }

@@ -13,7 +13,7 @@ record DraftCommentRepository(Connection connection, String draft) {
     List<Comment> findAll() {
         return Jdbc.query(
                 connection,
-                "select * from CH_MODEL_COMMENT where DRAFT_ = ? order by PLACE_",
+                "select * from CH_MODEL_COMMENT where DRAFT_ = ? order by ORDINAL_",
                 row -> new Comment(
                         row.getString("ID_"),
                         row.getString("FILE_"),
@@ -30,7 +30,7 @@ record DraftCommentRepository(Connection connection, String draft) {
     void insert(Comment comment, int position) {
         Jdbc.update(
                 connection,
-                "insert into CH_MODEL_COMMENT (DRAFT_, ID_, PLACE_, FILE_, ELEMENT_, TEXT_, BY_, AT_, REVISION_)"
+                "insert into CH_MODEL_COMMENT (DRAFT_, ID_, ORDINAL_, FILE_, ELEMENT_, TEXT_, BY_, AT_, REVISION_)"
                         + " values (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 draft,
                 comment.id(),

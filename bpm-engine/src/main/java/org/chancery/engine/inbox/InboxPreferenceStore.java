@@ -84,7 +84,7 @@ final class InboxPreferenceStore {
             replaceAndCheckLimit(connection, actor, content.name());
             Jdbc.update(
                     connection,
-                    "insert into CH_FILTER (ID_, OWNER_, GROUP_, SEALED_) values (?, ?, ?, ?)",
+                    "insert into CH_FILTER (ID_, OWNER_, GROUP_, CIPHERTEXT_) values (?, ?, ?, ?)",
                     id,
                     actor.personId(),
                     group,
@@ -177,7 +177,7 @@ final class InboxPreferenceStore {
     private static List<StoredFilter> query(Connection connection, String condition, Object... values) {
         return Jdbc.query(
                 connection,
-                "select ID_, OWNER_, GROUP_, SEALED_ from CH_FILTER where " + condition,
+                "select ID_, OWNER_, GROUP_, CIPHERTEXT_ from CH_FILTER where " + condition,
                 row -> new StoredFilter(row.getString(1), row.getString(2), row.getString(3), row.getBytes(4)),
                 values);
     }

@@ -40,7 +40,7 @@ record SearchTermRepository(Connection connection) {
         } else if (Jdbc.update(connection, "update CH_TERM set TERM_ = ?" + row, term, rootId, field) == 0) {
             Jdbc.update(
                     connection,
-                    "insert into CH_TERM (ROOT_ID_, FIELD_, TERM_, FILED_AT_) values (?, ?, ?, ?)",
+                    "insert into CH_TERM (ROOT_ID_, FIELD_, TERM_, SUBMITTED_AT_) values (?, ?, ?, ?)",
                     rootId,
                     field,
                     term,
@@ -52,7 +52,7 @@ record SearchTermRepository(Connection connection) {
     List<Hit> find(String text, int limit) {
         return Jdbc.query(
                 connection,
-                "select ROOT_ID_, FIELD_ from CH_TERM where TERM_ = ? order by TERM_, FILED_AT_ desc"
+                "select ROOT_ID_, FIELD_ from CH_TERM where TERM_ = ? order by TERM_, SUBMITTED_AT_ desc"
                         + " fetch first ? rows only",
                 row -> new Hit(row.getString(1), row.getString(2)),
                 toTerm(text),

@@ -14,7 +14,7 @@ import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.Report;
 import org.chancery.engine.persistence.Jdbc;
 
-/** Accesses the append-only table {@code CH_LOGIN} and {@code CH_LOGIN_GUEST}. */
+/** Accesses the append-only table {@code CH_LOGIN} and {@code CH_FEDERATED_ACCOUNT}. */
 record LoginRepository(Connection connection, LoginCipher cipher) {
 
     boolean containsReport(String report) {
@@ -31,7 +31,7 @@ record LoginRepository(Connection connection, LoginCipher cipher) {
             String id = id(report.id(), position);
             Jdbc.update(
                     connection,
-                    "insert into CH_LOGIN (ID_, AT_, NODE_, WAY_, OUTCOME_, PERSON_, NETWORK_, LOGIN_, TIMES_)"
+                    "insert into CH_LOGIN (ID_, AT_, NODE_, AUTH_METHOD_, OUTCOME_, PERSON_, NETWORK_, LOGIN_, TIMES_)"
                             + " values (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                     id,
                     entry.at(),
@@ -51,11 +51,11 @@ record LoginRepository(Connection connection, LoginCipher cipher) {
             return;
         }
         byte[] encrypted = cipher.encrypt(guest.person(), guest.person(), guest.account());
-        String update = "update CH_LOGIN_GUEST set ACCOUNT_ = ? where PERSON_ = ?";
+        String update = "update CH_FEDERATED_ACCOUNT set ACCOUNT_ = ? where PERSON_ = ?";
         if (Jdbc.update(connection, update, encrypted, guest.person()) == 0) {
             Jdbc.update(
                     connection,
-                    "insert into CH_LOGIN_GUEST (PERSON_, ACCOUNT_) values (?, ?)",
+                    "insert into CH_FEDERATED_ACCOUNT (PERSON_, ACCOUNT_) values (?, ?)",
                     guest.person(),
                     encrypted);
         }
@@ -64,7 +64,7 @@ record LoginRepository(Connection connection, LoginCipher cipher) {
     Optional<String> findFederatedAccount(String person) {
         return Jdbc.first(
                         connection,
-                        "select ACCOUNT_ from CH_LOGIN_GUEST where PERSON_ = ?",
+                        "select ACCOUNT_ from CH_FEDERATED_ACCOUNT where PERSON_ = ?",
                         row -> row.getBytes(1),
                         person)
                 .flatMap(ciphertext -> cipher.decrypt(person, person, ciphertext));
@@ -84,7 +84,7 @@ record LoginRepository(Connection connection, LoginCipher cipher) {
                 row.getString("NODE_"),
                 new Entry(
                         Instant.ofEpochMilli(row.getLong("AT_")),
-                        AuthMethod.valueOf(row.getString("WAY_")),
+                        AuthMethod.valueOf(row.getString("AUTH_METHOD_")),
                         Outcome.valueOf(row.getString("OUTCOME_")),
                         person,
                         cipher.decrypt(person, row.getString("ID_"), row.getBytes("NETWORK_"))

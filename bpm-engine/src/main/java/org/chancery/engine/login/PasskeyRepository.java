@@ -23,7 +23,7 @@ record PasskeyRepository(Connection connection, LoginCipher cipher) {
     void add(Passkey passkey) {
         Jdbc.update(
                 connection,
-                "insert into CH_PASSKEY (ID_, PERSON_, SEALED_, ADDED_AT_, COUNT_) values (?, ?, ?, ?, ?)",
+                "insert into CH_PASSKEY (ID_, PERSON_, CIPHERTEXT_, ADDED_AT_, COUNT_) values (?, ?, ?, ?, ?)",
                 passkey.id(),
                 passkey.person(),
                 cipher.encrypt(passkey.person(), passkey.id(), passkey.name() + "\n" + passkey.credential()),
@@ -66,7 +66,7 @@ record PasskeyRepository(Connection connection, LoginCipher cipher) {
         Instant added = Instant.ofEpochMilli(row.getLong("ADDED_AT_"));
         long count = row.getLong("COUNT_");
         Optional<PasskeyUse> use = Jdbc.instant(row, "USED_AT_").map(at -> new PasskeyUse(id, at, count));
-        return cipher.decrypt(person, id, row.getBytes("SEALED_"))
+        return cipher.decrypt(person, id, row.getBytes("CIPHERTEXT_"))
                 .map(text -> text.split("\n", 2))
                 .map(parts -> new Passkey(id, person, parts[0], parts[1], added, use));
     }

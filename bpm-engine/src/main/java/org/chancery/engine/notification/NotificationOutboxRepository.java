@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.chancery.engine.NotificationService.DeliveryStatus;
 import org.chancery.engine.persistence.Jdbc;
 
-/** Accesses {@code CH_NOTICE_OUTBOX}, which has one row per notification and channel and never contains addresses. */
+/** Accesses {@code CH_NOTIFICATION_OUTBOX}, which has one row per notification and channel and never contains addresses. */
 record NotificationOutboxRepository(Connection connection) {
 
     private static final String BY_KEY = " where CASE_NUMBER_ = ? and NUMBER_ = ? and CHANNEL_ = ?";
@@ -22,7 +22,7 @@ record NotificationOutboxRepository(Connection connection) {
         if (!deliveries(caseNumber, number).containsKey(channel)) {
             Jdbc.update(
                     connection,
-                    "insert into CH_NOTICE_OUTBOX (CASE_NUMBER_, NUMBER_, CHANNEL_, STATE_, ATTEMPTS_, CLAIM_, NEXT_AT_)"
+                    "insert into CH_NOTIFICATION_OUTBOX (CASE_NUMBER_, NUMBER_, CHANNEL_, STATE_, ATTEMPTS_, CLAIM_, NEXT_AT_)"
                             + " values (?, ?, ?, ?, ?, ?, ?)",
                     caseNumber,
                     number,
@@ -37,7 +37,7 @@ record NotificationOutboxRepository(Connection connection) {
     Map<String, DeliveryStatus> deliveries(String caseNumber, int number) {
         return Jdbc.query(
                         connection,
-                        "select CHANNEL_, STATE_ from CH_NOTICE_OUTBOX where CASE_NUMBER_ = ? and NUMBER_ = ?",
+                        "select CHANNEL_, STATE_ from CH_NOTIFICATION_OUTBOX where CASE_NUMBER_ = ? and NUMBER_ = ?",
                         row -> Map.entry(row.getString(1), DeliveryStatus.valueOf(row.getString(2))),
                         caseNumber,
                         number)
@@ -49,7 +49,7 @@ record NotificationOutboxRepository(Connection connection) {
     List<Item> findDue(String channel, Instant now, int limit) {
         return Jdbc.query(
                 connection,
-                "select CASE_NUMBER_, NUMBER_, ATTEMPTS_ from CH_NOTICE_OUTBOX where NEXT_AT_ > 0 and NEXT_AT_ <= ?"
+                "select CASE_NUMBER_, NUMBER_, ATTEMPTS_ from CH_NOTIFICATION_OUTBOX where NEXT_AT_ > 0 and NEXT_AT_ <= ?"
                         + " and CHANNEL_ = ? order by NEXT_AT_ fetch first ? rows only",
                 row -> new Item(row.getString(1), row.getInt(2), channel, row.getInt(3)),
                 now,
@@ -65,7 +65,7 @@ record NotificationOutboxRepository(Connection connection) {
     boolean isClaimed(Item item, String claimId) {
         return Jdbc.strings(
                         connection,
-                        "select CLAIM_ from CH_NOTICE_OUTBOX" + BY_KEY,
+                        "select CLAIM_ from CH_NOTIFICATION_OUTBOX" + BY_KEY,
                         item.caseNumber(),
                         item.number(),
                         item.channel())
@@ -83,7 +83,7 @@ record NotificationOutboxRepository(Connection connection) {
     private void update(Item item, DeliveryStatus state, String claimId, Optional<Instant> next) {
         Jdbc.update(
                 connection,
-                "update CH_NOTICE_OUTBOX set STATE_ = ?, ATTEMPTS_ = ?, CLAIM_ = ?, NEXT_AT_ = ?" + BY_KEY,
+                "update CH_NOTIFICATION_OUTBOX set STATE_ = ?, ATTEMPTS_ = ?, CLAIM_ = ?, NEXT_AT_ = ?" + BY_KEY,
                 state,
                 item.attempts() + 1,
                 claimId,

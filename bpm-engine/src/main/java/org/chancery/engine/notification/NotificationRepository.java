@@ -12,11 +12,11 @@ import org.chancery.engine.NotificationService.Kind;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.Jdbc;
 
-/** Accesses {@code CH_NOTICE}. Callers must lock the case before adding a notification, so that numbers are unique. */
+/** Accesses {@code CH_NOTIFICATION}. Callers must lock the case before adding a notification, so that numbers are unique. */
 record NotificationRepository(Connection connection) {
 
     private static final String SELECT =
-            "select n.*, c.DEFINITION_ID_ from CH_NOTICE n" + " join CH_CASE c on c.NUMBER_ = n.CASE_NUMBER_ where ";
+            "select n.*, c.DEFINITION_ID_ from CH_NOTIFICATION n" + " join CH_CASE c on c.NUMBER_ = n.CASE_NUMBER_ where ";
 
     /** The case state that a notification reported. Number 0 is the implicit initial state. */
     record NotifiedState(
@@ -43,7 +43,7 @@ record NotificationRepository(Connection connection) {
     NotifiedState findLatest(String caseNumber) {
         return Jdbc.first(
                         connection,
-                        "select * from CH_NOTICE where CASE_NUMBER_ = ? order by NUMBER_ desc fetch first 1 rows only",
+                        "select * from CH_NOTIFICATION where CASE_NUMBER_ = ? order by NUMBER_ desc fetch first 1 rows only",
                         row -> new NotifiedState(
                                 row.getInt("NUMBER_"),
                                 Kind.valueOf(row.getString("KIND_")),
@@ -70,14 +70,14 @@ record NotificationRepository(Connection connection) {
         if (state.number() > 1) {
             Jdbc.update(
                     connection,
-                    "update CH_NOTICE set WATCH_AT_ = ? where CASE_NUMBER_ = ? and NUMBER_ = ?",
+                    "update CH_NOTIFICATION set WATCH_AT_ = ? where CASE_NUMBER_ = ? and NUMBER_ = ?",
                     Optional.empty(),
                     file.number(),
                     state.number() - 1);
         }
         Jdbc.update(
                 connection,
-                "insert into CH_NOTICE (CASE_NUMBER_, NUMBER_, APPLICANT_, KIND_, STATUS_, AT_, PROMISED_AT_,"
+                "insert into CH_NOTIFICATION (CASE_NUMBER_, NUMBER_, APPLICANT_, KIND_, STATUS_, AT_, PROMISED_AT_,"
                         + " STATUTORY_AT_, PAUSED_AT_, DUE_AT_, WATCH_AT_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 file.number(),
                 state.number(),
@@ -103,7 +103,7 @@ record NotificationRepository(Connection connection) {
     List<String> findOverdueCases(Instant now, int limit) {
         return Jdbc.strings(
                 connection,
-                "select CASE_NUMBER_ from CH_NOTICE where WATCH_AT_ > 0 and WATCH_AT_ < ?"
+                "select CASE_NUMBER_ from CH_NOTIFICATION where WATCH_AT_ > 0 and WATCH_AT_ < ?"
                         + " order by WATCH_AT_ fetch first ? rows only",
                 now,
                 limit);
@@ -112,7 +112,7 @@ record NotificationRepository(Connection connection) {
     boolean isOverdue(String caseNumber, int number, Instant now) {
         return Jdbc.query(
                         connection,
-                        "select WATCH_AT_ from CH_NOTICE where CASE_NUMBER_ = ? and NUMBER_ = ?",
+                        "select WATCH_AT_ from CH_NOTIFICATION where CASE_NUMBER_ = ? and NUMBER_ = ?",
                         row -> Jdbc.instant(row, "WATCH_AT_"),
                         caseNumber,
                         number)
@@ -143,7 +143,7 @@ record NotificationRepository(Connection connection) {
     int countUnread(String applicant) {
         return Jdbc.query(
                         connection,
-                        "select count(*) from CH_NOTICE where APPLICANT_ = ? and READ_AT_ is null",
+                        "select count(*) from CH_NOTIFICATION where APPLICANT_ = ? and READ_AT_ is null",
                         row -> row.getInt(1),
                         applicant)
                 .getFirst();
@@ -152,7 +152,7 @@ record NotificationRepository(Connection connection) {
     void markRead(CaseNotification notification, Instant at) {
         Jdbc.update(
                 connection,
-                "update CH_NOTICE set READ_AT_ = ? where CASE_NUMBER_ = ? and NUMBER_ = ?",
+                "update CH_NOTIFICATION set READ_AT_ = ? where CASE_NUMBER_ = ? and NUMBER_ = ?",
                 at,
                 notification.caseNumber(),
                 notification.number());

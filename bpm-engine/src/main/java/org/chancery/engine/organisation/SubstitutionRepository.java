@@ -15,7 +15,7 @@ public record SubstitutionRepository(Connection connection) {
         SubstitutionTerms cover = substitution.terms();
         Jdbc.update(
                 connection,
-                "insert into CH_SUBSTITUTION (ID_, ABSENT_, DEPUTY_, FROM_AT_, UNTIL_AT_, SERVICES_, SET_BY_)"
+                "insert into CH_SUBSTITUTION (ID_, ABSENT_, SUBSTITUTE_, FROM_AT_, UNTIL_AT_, SERVICES_, SET_BY_)"
                         + " values (?, ?, ?, ?, ?, ?, ?)",
                 substitution.id(),
                 cover.absent(),
@@ -37,7 +37,7 @@ public record SubstitutionRepository(Connection connection) {
 
     /** Returns the active substitutions in which this person is the substitute. */
     public List<Substitution> findActive(String substitute, Instant now) {
-        return findWhere("DEPUTY_ = ? and FROM_AT_ <= ? and UNTIL_AT_ > ?", substitute, now, now);
+        return findWhere("SUBSTITUTE_ = ? and FROM_AT_ <= ? and UNTIL_AT_ > ?", substitute, now, now);
     }
 
     /** Returns the substitutions that end after the given time, latest start first. */
@@ -48,7 +48,7 @@ public record SubstitutionRepository(Connection connection) {
     private List<Substitution> findWhere(String condition, Object... values) {
         return Jdbc.query(
                 connection,
-                "select ID_, ABSENT_, DEPUTY_, FROM_AT_, UNTIL_AT_, SERVICES_, SET_BY_ from CH_SUBSTITUTION where "
+                "select ID_, ABSENT_, SUBSTITUTE_, FROM_AT_, UNTIL_AT_, SERVICES_, SET_BY_ from CH_SUBSTITUTION where "
                         + condition + " order by FROM_AT_ desc, ID_",
                 row -> new Substitution(
                         row.getString(1),

@@ -26,7 +26,7 @@ public record CaseRepository(Connection connection) {
         Jdbc.update(
                 connection,
                 "insert into CH_CASE (NUMBER_, ROOT_ID_, SERVICE_, DEFINITION_ID_, TITLE_, APPLICANT_, ORG_, STATUS_, STARTED_AT_,"
-                        + " ENDED_AT_, PROMISED_AT_, STATUTORY_AT_, IDEMPOTENCY_KEY_, FILED_CONTENT_)"
+                        + " ENDED_AT_, PROMISED_AT_, STATUTORY_AT_, IDEMPOTENCY_KEY_, SUBMITTED_CONTENT_)"
                         + " values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 caseEntity.number(),
                 caseEntity.rootId(),
@@ -206,6 +206,6 @@ public record CaseRepository(Connection connection) {
                 Jdbc.instant(row, "PROMISED_AT_"),
                 Jdbc.instant(row, "STATUTORY_AT_"),
                 row.getString("IDEMPOTENCY_KEY_"),
-                row.getString("FILED_CONTENT_"));
+                row.getString("SUBMITTED_CONTENT_"));
     }
 }

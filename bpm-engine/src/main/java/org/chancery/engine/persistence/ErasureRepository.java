@@ -54,7 +54,7 @@ public record ErasureRepository(Connection connection) {
     public void insert(Erasure erasure) {
         Jdbc.update(
                 connection,
-                "insert into CH_ERASURE (ID_, CASE_NUMBER_, PERSON_ID_, GROUND_, DESPITE_, STATE_, REQUESTED_BY_,"
+                "insert into CH_ERASURE (ID_, CASE_NUMBER_, PERSON_ID_, REASON_, OVERRIDDEN_HOLDS_, STATE_, REQUESTED_BY_,"
                         + " REQUESTED_AT_, DECIDED_BY_, DECIDED_AT_, ERASED_AT_, PURGED_, PENDING_)"
                         + " values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 erasure.id(),
@@ -153,8 +153,8 @@ public record ErasureRepository(Connection connection) {
                 row.getString("CASE_NUMBER_"),
                 row.getString("PERSON_ID_"),
                 Set.copyOf(Jdbc.strings(connection, "select PERSON_ID_ from CH_ERASURE_KEY where ERASURE_ID_ = ?", id)),
-                LegalBasis.valueOf(row.getString("GROUND_")),
-                spaceSeparated(row.getString("DESPITE_")).map(HoldKind::valueOf).collect(Collectors.toSet()),
+                LegalBasis.valueOf(row.getString("REASON_")),
+                spaceSeparated(row.getString("OVERRIDDEN_HOLDS_")).map(HoldKind::valueOf).collect(Collectors.toSet()),
                 State.valueOf(row.getString("STATE_")),
                 row.getString("REQUESTED_BY_"),
                 Instant.ofEpochMilli(row.getLong("REQUESTED_AT_")),

@@ -133,7 +133,7 @@ public final class DeniedDeploymentLog {
         Instant now = clock.instant();
         Jdbc.update(
                 connection,
-                "insert into CH_REFUSED_DEPLOYMENT (RECORD_, BY_, WAY_, AT_) values (?, ?, ?, ?)",
+                "insert into CH_REFUSED_DEPLOYMENT (RECORD_, BY_, ENTRY_POINT_, AT_) values (?, ?, ?, ?)",
                 record,
                 by,
                 entryPoint,
@@ -152,7 +152,7 @@ public final class DeniedDeploymentLog {
                 "select * from CH_REFUSED_DEPLOYMENT " + clause,
                 row -> new DeniedAttempt(
                         Optional.of(row.getString("BY_")).filter(by -> !by.isEmpty()),
-                        EntryPoint.valueOf(row.getString("WAY_")),
+                        EntryPoint.valueOf(row.getString("ENTRY_POINT_")),
                         Instant.ofEpochMilli(row.getLong("AT_")),
                         ReleaseTransaction.findLeaf(ledger, row.getString("RECORD_"))),
                 values);

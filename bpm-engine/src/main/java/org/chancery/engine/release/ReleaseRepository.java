@@ -66,7 +66,7 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     static List<String> findDue(Connection connection, Instant now) {
         return Jdbc.strings(
                 connection,
-                "select ID_ from CH_ENACTMENT where STATE_ = ? and DUE_AT_ <= ? order by PLACE_",
+                "select ID_ from CH_RELEASE where STATE_ = ? and DUE_AT_ <= ? order by ORDINAL_",
                 State.APPROVED,
                 now);
     }
@@ -75,7 +75,7 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     static boolean isCurrent(Connection connection, ModelRevisionRef.DeployedVersion version, Instant now) {
         return !Jdbc.exists(
                 connection,
-                "select 1 from CH_ENACTMENT where STATE_ = ? and DUE_AT_ <= ?"
+                "select 1 from CH_RELEASE where STATE_ = ? and DUE_AT_ <= ?"
                         + " union all select 1 from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ > ?",
                 State.APPROVED,
                 now,
@@ -87,7 +87,7 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     static List<String> findDueMigrations(Connection connection, Instant now) {
         return Jdbc.strings(
                 connection,
-                "select ID_ from CH_ENACTMENT where STATE_ = ? and MIGRATE_AT_ <= ? order by PLACE_",
+                "select ID_ from CH_RELEASE where STATE_ = ? and MIGRATE_AT_ <= ? order by ORDINAL_",
                 State.IN_FORCE,
                 now);
     }
@@ -96,7 +96,7 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     Actor approver(String id) {
         return Jdbc.first(
                         connection,
-                        "select * from CH_ENACTMENT_STEP where ENACTMENT_ = ? and STATE_ = ?",
+                        "select * from CH_RELEASE_STEP where RELEASE_ = ? and STATE_ = ?",
                         row -> new Actor(
                                 row.getString("BY_"),
                                 row.getString("ORG_"),
@@ -108,10 +108,10 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     }
 
     void insert(String id, String service, Terms terms, Evidence evidence) {
-        long position = Jdbc.number(connection, "select count(*) from CH_ENACTMENT");
+        long position = Jdbc.number(connection, "select count(*) from CH_RELEASE");
         Jdbc.update(
                 connection,
-                "insert into CH_ENACTMENT (ID_, PLACE_, DRAFT_, SERVICE_, STATE_, TERMS_, EVIDENCE_)"
+                "insert into CH_RELEASE (ID_, ORDINAL_, DRAFT_, SERVICE_, STATE_, TERMS_, EVIDENCE_)"
                         + " values (?, ?, ?, ?, ?, ?, ?)",
                 id,
                 position,
@@ -124,18 +124,18 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
 
     void setDates(String id, Instant due, Optional<Instant> migration) {
         Jdbc.update(
-                connection, "update CH_ENACTMENT set DUE_AT_ = ?, MIGRATE_AT_ = ? where ID_ = ?", due, migration, id);
+                connection, "update CH_RELEASE set DUE_AT_ = ?, MIGRATE_AT_ = ? where ID_ = ?", due, migration, id);
     }
 
     void setVersion(String id, int version) {
-        Jdbc.update(connection, "update CH_ENACTMENT set VERSION_ = ? where ID_ = ?", version, id);
+        Jdbc.update(connection, "update CH_RELEASE set VERSION_ = ? where ID_ = ?", version, id);
     }
 
     /** Moves a release to a state. It enters each state at most once. */
     void insertStep(String id, State state, Actor by, Instant at, String reason, String record) {
         Jdbc.update(
                 connection,
-                "insert into CH_ENACTMENT_STEP (ENACTMENT_, STATE_, BY_, ORG_, ROLE_, AT_, REASON_, RECORD_)"
+                "insert into CH_RELEASE_STEP (RELEASE_, STATE_, BY_, ORG_, ROLE_, AT_, REASON_, RECORD_)"
                         + " values (?, ?, ?, ?, ?, ?, ?, ?)",
                 id,
                 state,
@@ -146,14 +146,14 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
                 reason,
                 record);
         if (state != State.PROPOSED) {
-            Jdbc.update(connection, "update CH_ENACTMENT set STATE_ = ? where ID_ = ?", state, id);
+            Jdbc.update(connection, "update CH_RELEASE set STATE_ = ? where ID_ = ?", state, id);
         }
     }
 
     /** Returns the matching releases, oldest first. */
     private List<StoredRelease> query(String condition, Object... values) {
         return Jdbc.query(
-                connection, "select * from CH_ENACTMENT where " + condition + " order by PLACE_", this::mapRow, values);
+                connection, "select * from CH_RELEASE where " + condition + " order by ORDINAL_", this::mapRow, values);
     }
 
     private StoredRelease mapRow(ResultSet row) throws SQLException {
@@ -176,7 +176,7 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     private List<Step> findSteps(String id) {
         return Jdbc.query(
                         connection,
-                        "select * from CH_ENACTMENT_STEP where ENACTMENT_ = ?",
+                        "select * from CH_RELEASE_STEP where RELEASE_ = ?",
                         row -> new Step(
                                 State.valueOf(row.getString("STATE_")),
                                 row.getString("BY_"),

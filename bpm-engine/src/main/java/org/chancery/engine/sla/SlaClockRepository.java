@@ -61,10 +61,10 @@ record SlaClockRepository(Connection connection) {
         Jdbc.update(
                 connection,
                 insert
-                        ? "insert into CH_CLOCK (FROM_, LIMITS_, PAUSES_, EXTENDED_, PROVISIONAL_, PROMISED_TOLD_AT_,"
-                                + " STATUTORY_TOLD_AT_, NEXT_AT_, CASE_NUMBER_) values (?, ?, ?, ?, ?, ?, ?, ?, ?)"
+                        ? "insert into CH_CLOCK (FROM_, LIMITS_, PAUSES_, EXTENDED_, PROVISIONAL_, PROMISED_ESCALATED_AT_,"
+                                + " STATUTORY_ESCALATED_AT_, NEXT_AT_, CASE_NUMBER_) values (?, ?, ?, ?, ?, ?, ?, ?, ?)"
                         : "update CH_CLOCK set FROM_ = ?, LIMITS_ = ?, PAUSES_ = ?, EXTENDED_ = ?, PROVISIONAL_ = ?,"
-                                + " PROMISED_TOLD_AT_ = ?, STATUTORY_TOLD_AT_ = ?, NEXT_AT_ = ? where CASE_NUMBER_ = ?",
+                                + " PROMISED_ESCALATED_AT_ = ?, STATUTORY_ESCALATED_AT_ = ?, NEXT_AT_ = ? where CASE_NUMBER_ = ?",
                 history.from(),
                 JsonCodec.write(history.policy()),
                 formatPauses(history.pauses()),
@@ -121,7 +121,7 @@ record SlaClockRepository(Connection connection) {
     private static SlaClockHistory mapHistory(ResultSet row) throws SQLException {
         Map<Limit, Instant> escalated = new EnumMap<>(Limit.class);
         for (Limit limit : Limit.values()) {
-            Jdbc.instant(row, limit + "_TOLD_AT_").ifPresent(at -> escalated.put(limit, at));
+            Jdbc.instant(row, limit + "_ESCALATED_AT_").ifPresent(at -> escalated.put(limit, at));
         }
         return new SlaClockHistory(
                 parsePolicy(row.getString("LIMITS_")),

@@ -31,7 +31,7 @@ final class CorrectionNoticeGuard implements ExecutionListener {
         int round = rounds.size() + 1;
         Jdbc.update(
                 connection,
-                "insert into CH_DEFECTS_NOTICE (CASE_, ROUND_, GIVEN_AT_) values (?, ?, ?)",
+                "insert into CH_CORRECTION_NOTICE (CASE_, ROUND_, GIVEN_AT_) values (?, ?, ?)",
                 caseKey,
                 round,
                 TaskAuthorizationSession.current().now());
@@ -47,7 +47,7 @@ final class CorrectionNoticeGuard implements ExecutionListener {
                     .filter(round -> !round.answered())
                     .forEach(round -> Jdbc.update(
                             TaskAuthorizationSession.connection(),
-                            "update CH_DEFECTS_NOTICE set ANSWERED_AT_ = ? where CASE_ = ? and ROUND_ = ?",
+                            "update CH_CORRECTION_NOTICE set ANSWERED_AT_ = ? where CASE_ = ? and ROUND_ = ?",
                             TaskAuthorizationSession.current().now(),
                             caseKey,
                             round.number()));
@@ -57,7 +57,7 @@ final class CorrectionNoticeGuard implements ExecutionListener {
     private static List<Round> findRounds(String caseKey) {
         return Jdbc.query(
                 TaskAuthorizationSession.connection(),
-                "select ROUND_, ANSWERED_AT_ from CH_DEFECTS_NOTICE where CASE_ = ?",
+                "select ROUND_, ANSWERED_AT_ from CH_CORRECTION_NOTICE where CASE_ = ?",
                 row -> new Round(
                         row.getInt(1), Jdbc.instant(row, "ANSWERED_AT_").isPresent()),
                 caseKey);

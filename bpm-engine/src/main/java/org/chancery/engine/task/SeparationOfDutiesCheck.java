@@ -98,7 +98,7 @@ final class SeparationOfDutiesCheck {
             involvements.add(involvement);
             Jdbc.update(
                     TaskAuthorizationSession.connection(),
-                    "insert into CH_HAND (CASE_, PROCESS_, ELEMENT_, PERSON_ID_) values (?, ?, ?, ?)",
+                    "insert into CH_STEP_PARTICIPANT (CASE_, PROCESS_, ELEMENT_, PERSON_ID_) values (?, ?, ?, ?)",
                     caseKey,
                     involvement.step().process(),
                     involvement.step().element(),
@@ -116,7 +116,7 @@ final class SeparationOfDutiesCheck {
             Connection connection = TaskAuthorizationSession.connection();
             involvements = new ArrayList<>(Jdbc.query(
                     connection,
-                    "select PROCESS_, ELEMENT_, PERSON_ID_ from CH_HAND where CASE_ = ?",
+                    "select PROCESS_, ELEMENT_, PERSON_ID_ from CH_STEP_PARTICIPANT where CASE_ = ?",
                     row -> new Involvement(new ProcessStepRef(row.getString(1), row.getString(2)), row.getString(3)),
                     CaseLock.caseKey(execution)));
             // Tasks completed before the model separated them appear only in the engine's history.

@@ -63,7 +63,7 @@ class DataSubjectKeysTest {
     private static String submissionDigest(UngatedEngineFixture target, String number) throws Exception {
         try (Connection connection = target.connection();
                 PreparedStatement query =
-                        connection.prepareStatement("select FILED_CONTENT_ from CH_CASE where NUMBER_ = ?")) {
+                        connection.prepareStatement("select SUBMITTED_CONTENT_ from CH_CASE where NUMBER_ = ?")) {
             query.setString(1, number);
             try (ResultSet row = query.executeQuery()) {
                 row.next();

@@ -29,16 +29,16 @@ class SchemaModulesTest {
                 Statement statement = connection.createStatement()) {
             new SchemaInstaller().create(connection);
             complete = GatedSchema.load(connection);
-            statement.execute("alter table CH_NOTICE add column A_ bigint");
+            statement.execute("alter table CH_NOTIFICATION add column A_ bigint");
             changedNotifications = GatedSchema.load(connection);
-            statement.execute("drop table CH_NOTICE, CH_NOTICE_OUTBOX, CH_CONTACT");
+            statement.execute("drop table CH_NOTIFICATION, CH_NOTIFICATION_OUTBOX, CH_CONTACT");
             withoutNotifications = GatedSchema.load(connection);
         }
     }
 
     @Test
     void addingOrRemovingAModuleKeepsOtherImagesReadableAndInOrder() {
-        String[] tables = {"CH_STAFF", "CH_MODEL_DRAFT", "CH_ENACTMENT", "ACT_RU_TASK", "CH_MODEL_TEXT", "CH_CASE"};
+        String[] tables = {"CH_STAFF", "CH_MODEL_DRAFT", "CH_RELEASE", "ACT_RU_TASK", "CH_MODEL_TEXT", "CH_CASE"};
 
         assertThat(read(withoutNotifications, write(complete, tables))).containsExactly(tables);
         assertThat(read(complete, write(withoutNotifications, tables))).containsExactly(tables);

@@ -14,7 +14,7 @@ create table CH_CASE (
     PROMISED_AT_ bigint,
     STATUTORY_AT_ bigint,
     IDEMPOTENCY_KEY_ varchar(64) not null,
-    FILED_CONTENT_ varchar(64) not null,
+    SUBMITTED_CONTENT_ varchar(64) not null,
     AT_RISK_AT_ bigint,
     PAUSED_AT_ bigint,
     CLOSED_LATE_AT_ bigint,
@@ -43,8 +43,8 @@ create table CH_ERASURE (
     ID_ varchar(64) not null,
     CASE_NUMBER_ varchar(64) not null,
     PERSON_ID_ varchar(64) not null,
-    GROUND_ varchar(32) not null,
-    DESPITE_ varchar(255) not null,
+    REASON_ varchar(32) not null,
+    OVERRIDDEN_HOLDS_ varchar(255) not null,
     STATE_ varchar(16) not null,
     REQUESTED_BY_ varchar(64) not null,
     REQUESTED_AT_ bigint not null,
@@ -70,7 +70,7 @@ create table CH_FILTER (
     ID_ varchar(64) not null,
     OWNER_ varchar(64) not null,
     GROUP_ varchar(255) not null,
-    SEALED_ bytea not null,
+    CIPHERTEXT_ bytea not null,
     primary key (ID_)
 );
 create index CH_FILTER_OWNER on CH_FILTER (OWNER_);
@@ -86,7 +86,7 @@ create table CH_INBOX_OPTION (
 create table CH_DRAFT (
     TASK_ID_ varchar(64) not null,
     PERSON_ID_ varchar(64) not null,
-    SEALED_ bytea not null,
+    CIPHERTEXT_ bytea not null,
     SAVED_AT_ bigint not null,
     primary key (TASK_ID_, PERSON_ID_)
 );
@@ -97,7 +97,7 @@ create table CH_DOCUMENT (
     ADDRESS_ varchar(64) not null,
     TYPE_ varchar(16) not null,
     SIZE_ integer not null,
-    SEALED_ bytea not null,
+    CIPHERTEXT_ bytea not null,
     COMMITMENT_ varchar(64) not null,
     SCANNED_ integer not null,
     BY_ varchar(64) not null,
@@ -119,7 +119,7 @@ create table CH_CONTENT (
 create table CH_COMMENT (
     CASE_NUMBER_ varchar(64) not null,
     ID_ varchar(64) not null,
-    SEALED_ bytea not null,
+    CIPHERTEXT_ bytea not null,
     BY_ varchar(64) not null,
     ORG_ varchar(64) not null,
     AT_ bigint not null,
@@ -152,8 +152,8 @@ create table CH_CLOCK (
     PAUSES_ varchar(2000) not null,
     EXTENDED_ integer not null,
     PROVISIONAL_ integer not null,
-    PROMISED_TOLD_AT_ bigint,
-    STATUTORY_TOLD_AT_ bigint,
+    PROMISED_ESCALATED_AT_ bigint,
+    STATUTORY_ESCALATED_AT_ bigint,
     NEXT_AT_ bigint,
     primary key (CASE_NUMBER_)
 );
@@ -189,17 +189,17 @@ create table CH_STAFF (
 create table CH_SUBSTITUTION (
     ID_ varchar(64) not null,
     ABSENT_ varchar(64) not null,
-    DEPUTY_ varchar(64) not null,
+    SUBSTITUTE_ varchar(64) not null,
     FROM_AT_ bigint not null,
     UNTIL_AT_ bigint not null,
     SERVICES_ varchar(4000) not null,
     SET_BY_ varchar(64) not null,
     primary key (ID_)
 );
-create index CH_SUBSTITUTION_DEPUTY on CH_SUBSTITUTION (DEPUTY_, UNTIL_AT_);
+create index CH_SUBSTITUTION_SUBSTITUTE on CH_SUBSTITUTION (SUBSTITUTE_, UNTIL_AT_);
 
 -- Who took part in the steps that are subject to separation of duties.
-create table CH_HAND (
+create table CH_STEP_PARTICIPANT (
     CASE_ varchar(64) not null,
     PROCESS_ varchar(255) not null,
     ELEMENT_ varchar(255) not null,
@@ -207,7 +207,7 @@ create table CH_HAND (
     primary key (CASE_, PROCESS_, ELEMENT_, PERSON_ID_)
 );
 
-create table CH_DEFECTS_NOTICE (
+create table CH_CORRECTION_NOTICE (
     CASE_ varchar(64) not null,
     ROUND_ integer not null,
     GIVEN_AT_ bigint not null,
@@ -216,15 +216,15 @@ create table CH_DEFECTS_NOTICE (
 );
 
 -- An operator's encrypted note on a cause of incidents.
-create table CH_CAUSE_NOTE (
+create table CH_INCIDENT_NOTE (
     CAUSE_ varchar(64) not null,
     BY_ varchar(64) not null,
     AT_ bigint not null,
-    SEALED_ bytea not null,
+    CIPHERTEXT_ bytea not null,
     primary key (CAUSE_)
 );
 
-create table CH_SERVICE_STOP (
+create table CH_SERVICE_SUSPENSION (
     SERVICE_ varchar(255) not null,
     AT_ bigint not null,
     primary key (SERVICE_)
@@ -232,13 +232,13 @@ create table CH_SERVICE_STOP (
 
 create table CH_BATCH (
     ID_ varchar(64) not null,
-    ACT_ varchar(16) not null,
+    ACTION_ varchar(16) not null,
     SUBJECT_ varchar(255) not null,
     SERVICE_ varchar(255) not null,
     FROM_ integer not null,
     TO_ integer not null,
     RENAMED_ varchar(20000) not null,
-    GROUND_ varchar(32) not null,
+    REASON_ varchar(32) not null,
     BY_ varchar(64) not null,
     ORG_ varchar(64) not null,
     ROLE_ varchar(32) not null,
@@ -253,21 +253,21 @@ create index CH_BATCH_STATE on CH_BATCH (STATE_);
 
 create table CH_BATCH_ITEM (
     BATCH_ varchar(64) not null,
-    PLACE_ integer not null,
+    ORDINAL_ integer not null,
     ITEM_ varchar(64) not null,
     CASE_ varchar(64) not null,
     STATE_ varchar(16) not null,
     CODE_ varchar(64),
     ELEMENT_ varchar(255),
-    primary key (BATCH_, PLACE_)
+    primary key (BATCH_, ORDINAL_)
 );
-create index CH_BATCH_ITEM_STATE on CH_BATCH_ITEM (BATCH_, STATE_, PLACE_);
+create index CH_BATCH_ITEM_STATE on CH_BATCH_ITEM (BATCH_, STATE_, ORDINAL_);
 
 create table CH_LOGIN (
     ID_ varchar(64) not null,
     AT_ bigint not null,
     NODE_ varchar(255) not null,
-    WAY_ varchar(16) not null,
+    AUTH_METHOD_ varchar(16) not null,
     OUTCOME_ varchar(16) not null,
     PERSON_ varchar(255) not null,
     NETWORK_ bytea not null,
@@ -279,7 +279,7 @@ create index CH_IDX_LOGIN_AT on CH_LOGIN (AT_ desc, ID_ desc);
 create index CH_IDX_LOGIN_PERSON on CH_LOGIN (PERSON_, AT_);
 create index CH_IDX_LOGIN_LOGIN on CH_LOGIN (LOGIN_);
 
-create table CH_LOGIN_GUEST (
+create table CH_FEDERATED_ACCOUNT (
     PERSON_ varchar(255) not null,
     ACCOUNT_ bytea not null,
     primary key (PERSON_)
@@ -288,7 +288,7 @@ create table CH_LOGIN_GUEST (
 create table CH_PASSKEY (
     ID_ varchar(64) not null,
     PERSON_ varchar(255) not null,
-    SEALED_ bytea not null,
+    CIPHERTEXT_ bytea not null,
     ADDED_AT_ bigint not null,
     USED_AT_ bigint,
     COUNT_ bigint not null,
@@ -301,15 +301,15 @@ create table CH_TERM (
     ROOT_ID_ varchar(64) not null,
     FIELD_ varchar(255) not null,
     TERM_ varchar(200) not null,
-    FILED_AT_ bigint not null,
+    SUBMITTED_AT_ bigint not null,
     primary key (ROOT_ID_, FIELD_)
 );
-create index CH_TERM_NEWEST on CH_TERM (TERM_, FILED_AT_ desc);
+create index CH_TERM_NEWEST on CH_TERM (TERM_, SUBMITTED_AT_ desc);
 
 -- Batches started by a release's transitional rule, with the release's proposer and approver.
-create table CH_BATCH_MANDATE (
+create table CH_BATCH_APPROVAL (
     BATCH_ varchar(64) not null,
-    ENACTMENT_ varchar(32) not null,
+    RELEASE_ varchar(32) not null,
     PROPOSER_ varchar(255) not null,
     APPROVER_ varchar(255) not null,
     primary key (BATCH_)

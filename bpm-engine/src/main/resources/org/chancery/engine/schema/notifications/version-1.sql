@@ -2,7 +2,7 @@
 
 -- Status, dates and pause are copied from the case when the notification is created.
 -- WATCH_AT_ is the office's deadline, set only on the latest notification of a case.
-create table CH_NOTICE (
+create table CH_NOTIFICATION (
     CASE_NUMBER_ varchar(64) not null,
     NUMBER_ integer not null,
     APPLICANT_ varchar(255) not null,
@@ -17,10 +17,10 @@ create table CH_NOTICE (
     READ_AT_ bigint,
     primary key (CASE_NUMBER_, NUMBER_)
 );
-create index CH_NOTICE_APPLICANT on CH_NOTICE (APPLICANT_);
-create index CH_NOTICE_WATCH on CH_NOTICE (WATCH_AT_);
+create index CH_NOTIFICATION_APPLICANT on CH_NOTIFICATION (APPLICANT_);
+create index CH_NOTIFICATION_WATCH on CH_NOTIFICATION (WATCH_AT_);
 
-create table CH_NOTICE_OUTBOX (
+create table CH_NOTIFICATION_OUTBOX (
     CASE_NUMBER_ varchar(64) not null,
     NUMBER_ integer not null,
     CHANNEL_ varchar(32) not null,
@@ -30,7 +30,7 @@ create table CH_NOTICE_OUTBOX (
     NEXT_AT_ bigint,
     primary key (CASE_NUMBER_, NUMBER_, CHANNEL_)
 );
-create index CH_NOTICE_OUTBOX_NEXT on CH_NOTICE_OUTBOX (NEXT_AT_);
+create index CH_NOTIFICATION_OUTBOX_NEXT on CH_NOTIFICATION_OUTBOX (NEXT_AT_);
 
 create table CH_CONTACT (
     APPLICANT_ varchar(255) not null,

@@ -42,7 +42,7 @@ create table CH_MODEL_TEXT (
 create table CH_MODEL_COMMENT (
     DRAFT_ varchar(32) not null,
     ID_ varchar(32) not null,
-    PLACE_ integer not null,
+    ORDINAL_ integer not null,
     FILE_ varchar(255) not null,
     ELEMENT_ varchar(255) not null,
     TEXT_ varchar(4000) not null,
@@ -54,9 +54,9 @@ create table CH_MODEL_COMMENT (
 );
 
 -- Release proposals. TERMS_ and EVIDENCE_ are JSON. Both times are set on approval.
-create table CH_ENACTMENT (
+create table CH_RELEASE (
     ID_ varchar(32) not null,
-    PLACE_ bigint not null,
+    ORDINAL_ bigint not null,
     DRAFT_ varchar(32) not null,
     SERVICE_ varchar(255) not null,
     STATE_ varchar(16) not null,
@@ -67,10 +67,10 @@ create table CH_ENACTMENT (
     VERSION_ integer,
     primary key (ID_)
 );
-create index CH_ENACTMENT_STATE on CH_ENACTMENT (STATE_);
+create index CH_RELEASE_STATE on CH_RELEASE (STATE_);
 
-create table CH_ENACTMENT_STEP (
-    ENACTMENT_ varchar(32) not null,
+create table CH_RELEASE_STEP (
+    RELEASE_ varchar(32) not null,
     STATE_ varchar(16) not null,
     BY_ varchar(255) not null,
     ORG_ varchar(64) not null,
@@ -78,14 +78,14 @@ create table CH_ENACTMENT_STEP (
     AT_ bigint not null,
     REASON_ varchar(1000) not null,
     RECORD_ varchar(32) not null,
-    primary key (ENACTMENT_, STATE_)
+    primary key (RELEASE_, STATE_)
 );
 
 -- BY_ is empty if the user is unknown.
 create table CH_REFUSED_DEPLOYMENT (
     RECORD_ varchar(32) not null,
     BY_ varchar(255) not null,
-    WAY_ varchar(16) not null,
+    ENTRY_POINT_ varchar(16) not null,
     AT_ bigint not null,
     primary key (RECORD_)
 );

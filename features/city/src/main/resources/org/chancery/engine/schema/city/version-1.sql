@@ -31,22 +31,22 @@ create index CH_ALERT_SUBJECT on CH_ALERT (SUBJECT_, RULE_, RAISED_AT_);
 
 create table CH_ALERT_MEMBER (
     ALERT_ varchar(64) not null,
-    PLACE_ bigint not null,
+    ORDINAL_ bigint not null,
     DEVICE_ varchar(512) not null,
     AT_ bigint not null,
-    primary key (ALERT_, PLACE_)
+    primary key (ALERT_, ORDINAL_)
 );
 
 -- DETAIL_ is the assignee, the end of a silence or the case number.
 create table CH_ALERT_STEP (
     ALERT_ varchar(64) not null,
-    PLACE_ bigint not null,
-    WHAT_ varchar(64) not null,
+    ORDINAL_ bigint not null,
+    TYPE_ varchar(64) not null,
     AT_ bigint not null,
     BY_ varchar(255) not null,
     REASON_ varchar(1000) not null,
     DETAIL_ varchar(255) not null,
-    primary key (ALERT_, PLACE_)
+    primary key (ALERT_, ORDINAL_)
 );
 
 -- Devices and gateways. ISSUE_ is the hash of the ticket under which the key was issued, or empty after revocation.
@@ -77,7 +77,7 @@ create table CH_TENANCY_ERASURE (
     ID_ varchar(64) not null,
     DEVICE_ varchar(255) not null,
     NUMBER_ bigint not null,
-    GROUND_ varchar(64) not null,
+    REASON_ varchar(64) not null,
     STATE_ varchar(16) not null,
     REQUESTED_BY_ varchar(255) not null,
     REQUESTED_AT_ bigint not null,

@@ -68,7 +68,7 @@ record AlertRepository(Connection connection) {
         for (String device : devices) {
             Jdbc.update(
                     connection,
-                    "insert into CH_ALERT_MEMBER (ALERT_, PLACE_, DEVICE_, AT_) values (?, ?, ?, ?)",
+                    "insert into CH_ALERT_MEMBER (ALERT_, ORDINAL_, DEVICE_, AT_) values (?, ?, ?, ?)",
                     id,
                     position++,
                     device,
@@ -80,7 +80,7 @@ record AlertRepository(Connection connection) {
         long position = Jdbc.number(connection, "select count(*) from CH_ALERT_STEP where ALERT_ = ?", id);
         Jdbc.update(
                 connection,
-                "insert into CH_ALERT_STEP (ALERT_, PLACE_, WHAT_, AT_, BY_, REASON_, DETAIL_)"
+                "insert into CH_ALERT_STEP (ALERT_, ORDINAL_, TYPE_, AT_, BY_, REASON_, DETAIL_)"
                         + " values (?, ?, ?, ?, ?, ?, ?)",
                 id,
                 position,
@@ -106,7 +106,7 @@ record AlertRepository(Connection connection) {
         Map<String, List<Entry>> steps = readChildRows(
                 "CH_ALERT_STEP",
                 row -> new Entry(
-                        AlertEventType.valueOf(row.getString("WHAT_")),
+                        AlertEventType.valueOf(row.getString("TYPE_")),
                         Instant.ofEpochMilli(row.getLong("AT_")),
                         row.getString("BY_"),
                         row.getString("REASON_"),
@@ -155,7 +155,7 @@ record AlertRepository(Connection connection) {
         return Jdbc.query(
                         connection,
                         "select p.* from CH_ALERT a join " + table + " p on p.ALERT_ = a.ID_ where " + where
-                                + " order by p.PLACE_",
+                                + " order by p.ORDINAL_",
                         row -> new Timed<>(row.getString("ALERT_"), row.getLong("AT_"), part.read(row)),
                         values)
                 .stream()

@@ -22,7 +22,7 @@ record TenancyErasureRepository(Connection connection) {
     void insertRequest(String id, String device, int tenancy, LegalBasis reason, String by, Instant at, byte[] salt) {
         Jdbc.update(
                 connection,
-                "insert into CH_TENANCY_ERASURE (ID_, DEVICE_, NUMBER_, GROUND_, STATE_, REQUESTED_BY_, REQUESTED_AT_,"
+                "insert into CH_TENANCY_ERASURE (ID_, DEVICE_, NUMBER_, REASON_, STATE_, REQUESTED_BY_, REQUESTED_AT_,"
                         + " SALT_, DECIDED_BY_, PURGED_, PENDING_, RECORD_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 id,
                 device,
@@ -106,7 +106,7 @@ record TenancyErasureRepository(Connection connection) {
                 row.getString("ID_"),
                 row.getString("DEVICE_"),
                 row.getInt("NUMBER_"),
-                LegalBasis.valueOf(row.getString("GROUND_")),
+                LegalBasis.valueOf(row.getString("REASON_")),
                 State.valueOf(row.getString("STATE_")),
                 row.getString("REQUESTED_BY_"),
                 Instant.ofEpochMilli(row.getLong("REQUESTED_AT_")),
