@@ -25,7 +25,7 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
-import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.registration.BusinessRegistrationBundle;
 import org.chancery.rules.TestCalendar;
 import org.springframework.beans.BeanUtils;
 

@@ -26,7 +26,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyBundlesAndValidatorsArePublic = classes()
             .that()
-            .resideInAnyPackage("org.chancery.processes.est")
+            .resideInAnyPackage("org.chancery.processes.registration")
             .and()
             .doNotHaveSimpleName("BusinessRegistrationBundle")
             .and()

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.registration.BusinessRegistrationBundle;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;

@@ -21,7 +21,7 @@ import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.ParallelTasks;
 import org.chancery.perf.Timing;
-import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.registration.BusinessRegistrationBundle;
 
 /**
  * {@code bench backtest [CASES]}: measures how many complete business registration cases a backtest simulates per

@@ -24,8 +24,8 @@ import org.chancery.engine.recovery.NodeDatabase;
 import org.chancery.engine.recovery.SchemaInstaller;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
-import org.chancery.processes.est.BusinessRegistrationBundle;
-import org.chancery.processes.est.BusinessRegistrationChecks;
+import org.chancery.processes.registration.BusinessRegistrationBundle;
+import org.chancery.processes.registration.BusinessRegistrationChecks;
 import org.chancery.rules.LegalClock;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 

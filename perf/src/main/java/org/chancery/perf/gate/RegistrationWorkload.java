@@ -8,7 +8,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.RetryingClient;
-import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.registration.BusinessRegistrationBundle;
 
 /**
  * Runs a business registration case from application to licence, acting as its eight users: the founder submits, the

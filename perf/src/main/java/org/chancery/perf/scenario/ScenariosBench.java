@@ -21,8 +21,8 @@ import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
-import org.chancery.processes.est.BusinessRegistrationBundle;
-import org.chancery.processes.est.BusinessRegistrationChecks;
+import org.chancery.processes.registration.BusinessRegistrationBundle;
+import org.chancery.processes.registration.BusinessRegistrationChecks;
 import org.chancery.rules.LegalClock;
 
 /**

@@ -12,7 +12,7 @@ import org.chancery.engine.ModelDiffService.Change;
 import org.chancery.engine.ModelDiffService.Severity;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.modeldiff.ModelFilesDiff;
-import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.registration.BusinessRegistrationBundle;
 import org.chancery.rules.TestCalendar;
 import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;

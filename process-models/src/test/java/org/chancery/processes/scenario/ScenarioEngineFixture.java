@@ -47,7 +47,7 @@ import org.chancery.ledger.ConformanceFinding;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.proof.NodeSigningKey;
-import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.registration.BusinessRegistrationBundle;
 import org.chancery.rules.TestCalendar;
 
 /**

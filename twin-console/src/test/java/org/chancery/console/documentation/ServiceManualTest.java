@@ -16,7 +16,7 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
-import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.registration.BusinessRegistrationBundle;
 import org.chancery.rules.TestCalendar;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Tool;

@@ -11,7 +11,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.EngineConfig;
-import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.registration.BusinessRegistrationBundle;
 import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.Test;
 

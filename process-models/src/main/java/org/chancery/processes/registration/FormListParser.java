@@ -1,4 +1,4 @@
-package org.chancery.processes.est;
+package org.chancery.processes.registration;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,4 +1,4 @@
-package org.chancery.processes.est;
+package org.chancery.processes.registration;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -72,7 +72,7 @@ final class RegistrationReferenceData {
     }
 
     private static List<String[]> readCsv(String file) {
-        try (InputStream in = RegistrationReferenceData.class.getResourceAsStream(file)) {
+        try (InputStream in = RegistrationReferenceData.class.getResourceAsStream("/org/chancery/processes/est/" + file)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.startsWith("#"))

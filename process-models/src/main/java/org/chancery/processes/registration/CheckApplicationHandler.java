@@ -1,4 +1,4 @@
-package org.chancery.processes.est;
+package org.chancery.processes.registration;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;

@@ -1,4 +1,4 @@
-package org.chancery.processes.est;
+package org.chancery.processes.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package org.chancery.processes.est;
+package org.chancery.processes.registration;
 
 import java.util.function.Predicate;
 import java.util.stream.Collectors;

@@ -1,4 +1,4 @@
-package org.chancery.processes.est;
+package org.chancery.processes.registration;
 
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.ServiceTaskHandler;

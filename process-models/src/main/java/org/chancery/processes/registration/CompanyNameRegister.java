@@ -1,4 +1,4 @@
-package org.chancery.processes.est;
+package org.chancery.processes.registration;
 
 import java.text.Normalizer;
 import java.util.Locale;
