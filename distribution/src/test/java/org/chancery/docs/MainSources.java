@@ -39,11 +39,15 @@ public final class MainSources {
         for (Path file : files("java", ".java")) {
             String source = Files.readString(file);
             if (source.contains(type.getName()) && !file.endsWith("package-info.java")) {
-                String name = relativePath(file).replaceAll(".*/src/main/java/|\\.java$", "");
-                classes.put(Class.forName(name.replace('/', '.')), source);
+                classes.put(loadClass(file), source);
             }
         }
         return classes;
+    }
+
+    static Class<?> loadClass(Path sourceFile) throws ClassNotFoundException {
+        String name = relativePath(sourceFile).replaceAll(".*/src/main/java/|\\.java$", "");
+        return Class.forName(name.replace('/', '.'));
     }
 
     /** Returns the path from the repository root, with forward slashes. */

@@ -20,6 +20,11 @@ class ReferencePagesTest {
     }
 
     @Test
+    void eventTypePageIsCurrent() throws Exception {
+        GeneratedPage.assertCurrent("docs/reference/event-types.md", NOTICE + EventTypePageGenerator.generate());
+    }
+
+    @Test
     void metricsPageIsCurrent() throws Exception {
         GeneratedPage.assertCurrent("docs/reference/metrics.md", NOTICE + MetricsPageGenerator.generate());
     }
