@@ -41,11 +41,11 @@ public record ScenarioAssertion(Line line, ScenarioCase actual, ScenarioTimeForm
             case FACT_STARTS ->
                 assertStartsWith(line.argument(1), actual.fact(first).orElse(""));
             case NO_FACT -> assertEqual(Optional.empty(), actual.fact(first));
-            case TOLD -> assertNotified();
+            case NOTIFIED -> assertNotified();
             case RECORDED -> assertRecorded(first, events(line.argument(1)));
             case NOT_RECORDED -> assertTrue(!events(line.argument(1)).contains(first), "scenario.recorded");
             case ENDED -> assertEnded();
-            case GOES_ON -> assertTrue(actual.summary().ended().isEmpty(), "scenario.ended");
+            case NOT_ENDED -> assertTrue(actual.summary().ended().isEmpty(), "scenario.ended");
             default -> throw new IllegalStateException(sentence + " is not an assertion");
         }
     }
@@ -152,7 +152,7 @@ public record ScenarioAssertion(Line line, ScenarioCase actual, ScenarioTimeForm
     private void assertEnded() {
         CaseService.View view = actual.view();
         if (view.summary().ended().isEmpty()) {
-            throw new ScenarioStepException("scenario.goes-on", "at", view.tokens());
+            throw new ScenarioStepException("scenario.not-ended", "at", view.tokens());
         }
     }
 }

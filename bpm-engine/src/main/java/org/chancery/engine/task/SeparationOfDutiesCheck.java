@@ -61,7 +61,7 @@ final class SeparationOfDutiesCheck {
             throw new NotPermitted("task.four-eyes", Map.of());
         }
         if (excludes(element, onBehalfOf)) {
-            throw new NotPermitted("task.four-eyes-deputy", Map.of());
+            throw new NotPermitted("task.four-eyes-substitute", Map.of());
         }
     }
 
@@ -81,7 +81,7 @@ final class SeparationOfDutiesCheck {
         ActorContext.current().map(Actor::personId).ifPresent(person -> {
             String caseKey = CaseLock.acquire(execution);
             if (involvementsOf(person).anyMatch(involvement -> separated.contains(involvement.step()))) {
-                throw new NotPermitted("task.four-eyes-course", Map.of());
+                throw new NotPermitted("task.four-eyes-modification", Map.of());
             }
             // record it even if no steps are separated yet, because the target version may separate some
             record(caseKey, new Involvement(new ProcessStepRef(process, INTERVENTION), person));
@@ -98,7 +98,7 @@ final class SeparationOfDutiesCheck {
             involvements.add(involvement);
             Jdbc.update(
                     TaskAuthorizationSession.connection(),
-                    "insert into CH_HAND (CASE_, PROCESS_, ELEMENT_, PERSON_ID_) values (?, ?, ?, ?)",
+                    "insert into CH_STEP_PARTICIPANT (CASE_, PROCESS_, ELEMENT_, PERSON_ID_) values (?, ?, ?, ?)",
                     caseKey,
                     involvement.step().process(),
                     involvement.step().element(),
@@ -116,7 +116,7 @@ final class SeparationOfDutiesCheck {
             Connection connection = TaskAuthorizationSession.connection();
             involvements = new ArrayList<>(Jdbc.query(
                     connection,
-                    "select PROCESS_, ELEMENT_, PERSON_ID_ from CH_HAND where CASE_ = ?",
+                    "select PROCESS_, ELEMENT_, PERSON_ID_ from CH_STEP_PARTICIPANT where CASE_ = ?",
                     row -> new Involvement(new ProcessStepRef(row.getString(1), row.getString(2)), row.getString(3)),
                     CaseLock.caseKey(execution)));
             // Tasks completed before the model separated them appear only in the engine's history.

@@ -19,7 +19,7 @@ class RatingSchemaTest {
                 Connection connection = scratch.getConnection()) {
             new SchemaInstaller().create(connection);
 
-            assertThat(HexFormat.of().formatHex(GatedSchema.load(connection).fingerprint(1)))
+            assertThat(HexFormat.of().formatHex(GatedSchema.load(connection).moduleFingerprint("ratings", 1)))
                     .as("tables change by a new version-N.sql alone (ADR 0030)")
                     .isEqualTo("63c4502a");
         }

@@ -1,4 +1,4 @@
-package org.chancery.processes.est;
+package org.chancery.processes.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -85,10 +85,10 @@ class OperatorInterventionLimitsIT {
         List<String> all = caseState().tokens();
         List<String> branches =
                 all.stream().filter(token -> !token.endsWith("Ended")).toList();
-        assertRejected("operation.carried-out", () -> operations.restart(OPERATOR, number(), all, REASON));
+        assertRejected("operation.already-executed", () -> operations.restart(OPERATOR, number(), all, REASON));
         for (String back : List.of("register", "issue")) {
             assertRejected(
-                    "operation.carried-out",
+                    "operation.already-executed",
                     () -> operations.modify(
                             OPERATOR, number(), new Modification(all, branches, List.of(back)), REASON));
         }
