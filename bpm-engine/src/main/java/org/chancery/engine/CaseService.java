@@ -11,7 +11,7 @@ import org.chancery.ledger.Receipt;
 public interface CaseService {
 
     /** Maximum number of cases in one response. */
-    public int MAX_RESULTS = 500;
+    int MAX_RESULTS = 500;
 
     /**
      * Submits an application. Fields that the form marks as personal are encrypted with their data subject's key before
@@ -30,16 +30,16 @@ public interface CaseService {
      * @return the case number
      */
     @Command(value = "cases.start", onRetry = "start")
-    public String start(Actor actor, String service, Map<String, Object> form, String idempotencyKey);
+    String start(Actor actor, String service, Map<String, Object> form, String idempotencyKey);
 
     /**
      * Lists the cases visible to the user, newest first. {@code query} matches the number or title; an empty query
      * matches all.
      */
-    public List<Summary> list(Actor actor, String query, int offset, int limit);
+    List<Summary> list(Actor actor, String query, int offset, int limit);
 
     /** Returns a case, limited to what the user may see. */
-    public View view(Actor actor, @RouteByCase String caseNumber);
+    View view(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Returns the case as of one of its records, rebuilt from the ledger alone. Current permissions and erasures apply.
@@ -47,39 +47,39 @@ public interface CaseService {
      * @param leaf index of the record, as returned by {@link #auditTrail}
      * @throws EngineException.NotFound if the case has no record at that index
      */
-    public View view(Actor actor, @RouteByCase String caseNumber, long leaf);
+    View view(Actor actor, @RouteByCase String caseNumber, long leaf);
 
     /** Returns every transition of the case with its ledger index, oldest first. */
-    public List<Step> auditTrail(Actor actor, @RouteByCase String caseNumber);
+    List<Step> auditTrail(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Returns the receipt for one of the case's records. It discloses the committed values that the user may see,
      * including personal fields. The others are withheld, but their positions are proven.
      */
-    public Receipt receipt(Actor actor, @RouteByCase String caseNumber, long leaf);
+    Receipt receipt(Actor actor, @RouteByCase String caseNumber, long leaf);
 
     /**
      * Re-evaluates the decisions in one of the case's records, in their original order. Read-only.
      *
      * @throws EngineException.NotFound if the case has no record at that index
      */
-    public List<DecisionReevaluation> reevaluateDecisions(Actor actor, @RouteByCase String caseNumber, long leaf);
+    List<DecisionReevaluation> reevaluateDecisions(Actor actor, @RouteByCase String caseNumber, long leaf);
 
     /**
      * Exports the case for third parties: the receipts of all its records, with the form values that the user may see.
      * Personal fields and other withheld values are not disclosed, but their positions are proven.
      */
-    public CaseProofPage proofPage(Actor actor, @RouteByCase String caseNumber);
+    CaseProofPage proofPage(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Returns the receipt, without values, of the latest status record of the case that a leaf belongs to. Empty if the
      * leaf belongs to no case or the case has no status record. Needs no authorisation, because records do not identify
      * people.
      */
-    public Optional<Receipt> latestStatus(long leaf);
+    Optional<Receipt> latestStatus(long leaf);
 
     /** The public status of a case. */
-    public enum Status {
+    enum Status {
         OPEN,
         SUPPLEMENT_ASKED,
         GRANTED,
@@ -92,7 +92,7 @@ public interface CaseService {
      * @param promised the deadline promised by the authority, according to the legal clock
      * @param statutory the deadline required by law
      */
-    public record Summary(
+    record Summary(
             String number,
             String service,
             String title,
@@ -108,7 +108,7 @@ public interface CaseService {
      * @param incidents failure reason by element id
      * @param fields the entered and decided values, in form order
      */
-    public record View(
+    record View(
             Summary summary,
             String definitionId,
             List<String> tokens,
@@ -124,7 +124,7 @@ public interface CaseService {
      * @param value the value as text; empty if hidden or erased
      * @param state whether it is shown, hidden from this user or permanently erased
      */
-    public record Field(String name, Map<String, String> labels, Optional<String> value, State state) {
+    record Field(String name, Map<String, String> labels, Optional<String> value, State state) {
         public enum State {
             SHOWN,
             HIDDEN,
@@ -144,7 +144,7 @@ public interface CaseService {
      * @param organisation organisation code, empty for the engine itself
      * @param details typed facts: variable names, the decision and its matched rules, …
      */
-    public record Step(
+    record Step(
             long leaf,
             Instant at,
             String transition,

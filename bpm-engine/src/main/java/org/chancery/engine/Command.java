@@ -19,15 +19,15 @@ import java.lang.annotation.Target;
 public @interface Command {
 
     /** The command's name in the cluster protocol, e.g. {@code tasks.claim}. Unique, and stable across releases. */
-    public String value();
+    String value();
 
     /**
      * The method that supplies the result if the command was committed but its response was lost. It belongs to the same
      * interface and has the same parameters and return type; an idempotent command names itself. Without one, the command
      * must return nothing or the {@linkplain RecordId id} of its record.
      */
-    public String onRetry() default "";
+    String onRetry() default "";
 
     /** Whether the command's changes must be readable on the calling node when it returns. */
-    public boolean readYourWrites() default true;
+    boolean readYourWrites() default true;
 }

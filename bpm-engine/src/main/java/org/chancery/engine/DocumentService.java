@@ -19,13 +19,13 @@ import java.util.Set;
 public interface DocumentService {
 
     /** Maximum length of a comment, in UTF-16 code units. */
-    public int MAX_COMMENT_LENGTH = 2_000;
+    int MAX_COMMENT_LENGTH = 2_000;
 
     /** Maximum number of comments per user and case, including withdrawn ones. */
-    public int MAX_COMMENTS = 100;
+    int MAX_COMMENTS = 100;
 
     /** Maximum number of mentions in one response. */
-    public int MAX_MENTIONS = 200;
+    int MAX_MENTIONS = 200;
 
     /** The order of mentions: unread ones first, then the newest. */
     Comparator<Mention> UNREAD_FIRST =
@@ -37,7 +37,7 @@ public interface DocumentService {
      *
      * @throws EngineException.NotPermitted unless the user is the assignee or their substitute
      */
-    public Optional<Draft> findDraft(Actor actor, @RouteById String taskId);
+    Optional<Draft> findDraft(Actor actor, @RouteById String taskId);
 
     /**
      * Replaces the user's draft without validating it or changing process variables. The draft lasts as long as the
@@ -49,13 +49,13 @@ public interface DocumentService {
      *     their {@link UploadQuota} is exhausted; the previous draft is retained
      */
     @Command("documents.save-draft")
-    public void saveDraft(Actor actor, @RouteById String taskId, Map<String, Object> values);
+    void saveDraft(Actor actor, @RouteById String taskId, Map<String, Object> values);
 
     /** Returns the case's documents and comments that the user may see. */
-    public DocumentSet documentSet(Actor actor, @RouteByCase String caseNumber);
+    DocumentSet documentSet(Actor actor, @RouteByCase String caseNumber);
 
     /** Returns the policy for accepted documents. */
-    public DocumentPolicy policy();
+    DocumentPolicy policy();
 
     /**
      * Adds a document to an open case. Restricted to the applicant and departments that have or had a task in it.
@@ -68,11 +68,11 @@ public interface DocumentService {
      * @throws EngineException.AlreadyDone if the user has already attached an identical document
      */
     @Command("documents.attach")
-    public String attachAbout(
+    String attachAbout(
             Actor actor, @RouteByCase String caseNumber, String name, byte[] content, Set<String> about);
 
     /** Attaches a document that is about all parties of the case. */
-    public default String attach(Actor actor, String caseNumber, String name, byte[] content) {
+    default String attach(Actor actor, String caseNumber, String name, byte[] content) {
         return attachAbout(actor, caseNumber, name, content, Set.of());
     }
 
@@ -81,11 +81,11 @@ public interface DocumentService {
      *
      * @throws EngineException.NotPermitted unless it is shown in the user's {@link #documentSet}
      */
-    public Content content(Actor actor, @RouteByCase String caseNumber, String documentId);
+    Content content(Actor actor, @RouteByCase String caseNumber, String documentId);
 
     /** Withdraws the user's own document from an open case. It remains listed as withdrawn. */
     @Command("documents.withdraw-document")
-    public void withdrawDocument(Actor actor, @RouteByCase String caseNumber, String documentId);
+    void withdrawDocument(Actor actor, @RouteByCase String caseNumber, String documentId);
 
     /**
      * Adds a comment, visible to members of the actor's organisation who work on the case and to mentioned users.
@@ -97,37 +97,37 @@ public interface DocumentService {
      *     {@link #MAX_COMMENTS} or the actor's {@link UploadQuota} is exceeded
      */
     @Command("documents.comment")
-    public String commentAbout(
+    String commentAbout(
             Actor actor, @RouteByCase String caseNumber, String text, List<Actor> mentioned, Set<String> about);
 
     /** Adds a comment without listing the parties that it is about. */
-    public default String comment(Actor actor, String caseNumber, String text, List<Actor> mentioned) {
+    default String comment(Actor actor, String caseNumber, String text, List<Actor> mentioned) {
         return commentAbout(actor, caseNumber, text, mentioned, Set.of());
     }
 
     /** Withdraws the user's own comment and its mentions. It remains listed as withdrawn. */
     @Command("documents.withdraw-comment")
-    public void withdrawComment(Actor actor, @RouteByCase String caseNumber, String commentId);
+    void withdrawComment(Actor actor, @RouteByCase String caseNumber, String commentId);
 
     /**
      * Returns up to {@link #MAX_MENTIONS} mentions of the user in cases they still work on, sorted by
      * {@link #UNREAD_FIRST}.
      */
-    public List<Mention> mentions(Actor actor);
+    List<Mention> mentions(Actor actor);
 
     /** Returns the number of the user's unread {@link #mentions}. */
-    public int unreadMentions(Actor actor);
+    int unreadMentions(Actor actor);
 
     /** Marks the user's mentions in a case as read. */
     @Command("documents.mark-mentions-read")
-    public void markMentionsRead(Actor actor, @RouteByCase String caseNumber);
+    void markMentionsRead(Actor actor, @RouteByCase String caseNumber);
 
     /** Sets an open case's internal status for the actor's organisation. The public status is unchanged. */
     @Command("documents.set-internal-status")
-    public void setInternalStatus(Actor actor, @RouteByCase String caseNumber, InternalStatus status);
+    void setInternalStatus(Actor actor, @RouteByCase String caseNumber, InternalStatus status);
 
     /** @param values JSON values by field key; null for a field that was emptied */
-    public record Draft(Map<String, Object> values, Instant savedAt) {}
+    record Draft(Map<String, Object> values, Instant savedAt) {}
 
     /**
      * @param documents oldest first
@@ -135,7 +135,7 @@ public interface DocumentService {
      * @param internal empty for the applicant and for viewers who do not work on the case
      * @param parties the people whom the user can link to a document or comment, applicant first
      */
-    public record DocumentSet(
+    record DocumentSet(
             List<Document> documents, boolean canAttach, Optional<InternalNotes> internal, List<Party> parties) {}
 
     /**
@@ -145,7 +145,7 @@ public interface DocumentService {
      * @param labels that field's labels by language tag; empty for the two constants
      * @param name that field's value; empty unless the user may see it
      */
-    public record Party(String id, Map<String, String> labels, String name) {
+    record Party(String id, Map<String, String> labels, String name) {
 
         public static final String APPLICANT = "(applicant)";
 
@@ -161,7 +161,7 @@ public interface DocumentService {
     record InternalNotes(InternalStatus status, List<Comment> comments) {}
 
     /** Indicates whether the user can read a document or comment and, if not, why. */
-    public enum State {
+    enum State {
         SHOWN,
         HIDDEN,
         ERASED,
@@ -171,7 +171,7 @@ public interface DocumentService {
     }
 
     /** The file type, detected from the content. */
-    public enum Type {
+    enum Type {
         PDF("application/pdf", "pdf"),
         JPEG("image/jpeg", "jpg"),
         PNG("image/png", "png"),
@@ -206,7 +206,7 @@ public interface DocumentService {
      * @param salt hexadecimal; empty unless shown
      * @param about the parties whose erasure also erases it; empty unless shown
      */
-    public record Document(
+    record Document(
             String id,
             State state,
             String name,
@@ -221,14 +221,14 @@ public interface DocumentService {
             List<Party> about) {}
 
     /** A document as a file. */
-    public record Content(String name, Type type, byte[] bytes) {}
+    record Content(String name, Type type, byte[] bytes) {}
 
     /**
      * @param text empty unless the comment is shown
      * @param by person id
      * @param unread whether it mentions the user and is not marked as read
      */
-    public record Comment(
+    record Comment(
             String id, State state, String text, String by, String organisation, Instant at, boolean unread) {}
 
     /**
@@ -236,7 +236,7 @@ public interface DocumentService {
      *
      * @param title the case title
      */
-    public record Mention(String caseNumber, String title, Comment comment) {
+    record Mention(String caseNumber, String title, Comment comment) {
 
         public boolean isRead() {
             return !comment.unread();
@@ -248,7 +248,7 @@ public interface DocumentService {
     }
 
     /** An office's internal status for a case, separate from the public status. */
-    public enum InternalStatus {
+    enum InternalStatus {
         NONE,
         EXAMINING,
         AWAITING_OTHER_OFFICE,

@@ -13,22 +13,22 @@ import org.chancery.ledger.Ledger;
 public interface Engine extends EngineServices, AutoCloseable {
 
     /** Rebuilds the state from the ledger and compares it with the live database row by row (I3). */
-    public AuditReport audit(Actor actor);
+    AuditReport audit(Actor actor);
 
     /** Returns the service that continuously compares this node's database with the ledger. */
-    public IntegrityService integrity();
+    IntegrityService integrity();
 
     /** Returns the ledger that this engine writes to. */
-    public Ledger ledger();
+    Ledger ledger();
 
     /**
      * Creates a conformance checker for a witness of this ledger. It reads public records and fetches the models they
      * reference by hash from this node, ignoring any content whose hash does not match.
      */
-    public ConformanceChecker newConformanceChecker();
+    ConformanceChecker newConformanceChecker();
 
     /** Returns whether writes are currently accepted and, if not, why. */
-    public EngineAvailability availability();
+    EngineAvailability availability();
 
     /**
      * Waits until this node has applied everything committed before the call, so that a client arriving from another
@@ -37,26 +37,26 @@ public interface Engine extends EngineServices, AutoCloseable {
      * @param timeout the maximum time to wait
      * @return whether the node has caught up
      */
-    public boolean catchUp(Duration timeout);
+    boolean catchUp(Duration timeout);
 
     /**
      * Registers a listener that is called after each state change becomes visible on this node. It runs on the
      * committing thread and must not block. Close the handle to unregister it.
      */
-    public AutoCloseable onChange(Runnable listener);
+    AutoCloseable onChange(Runnable listener);
 
     /** Returns the number of leaves in this node's ledger that have not yet been applied. */
-    public long replayLag();
+    long replayLag();
 
     /** Returns the pending work according to this node's database. */
-    public NodeWorkload workload();
+    NodeWorkload workload();
 
     /**
      * Registers a listener for each transaction that this node's commit gate commits or rejects. It runs on the
      * committing thread and must not block.
      */
-    public void onCommit(Consumer<CommitTiming> listener);
+    void onCommit(Consumer<CommitTiming> listener);
 
     @Override
-    public void close();
+    void close();
 }

@@ -8,17 +8,17 @@ public interface EngineServices {
      *
      * @throws IllegalArgumentException if neither the core nor an installed module provides it
      */
-    public <T> T service(Class<T> type);
+    <T> T service(Class<T> type);
 
-    public default ModelService models() {
+    default ModelService models() {
         return service(ModelService.class);
     }
 
-    public default CaseService cases() {
+    default CaseService cases() {
         return service(CaseService.class);
     }
 
-    public default UserTaskService tasks() {
+    default UserTaskService tasks() {
         return service(UserTaskService.class);
     }
 
@@ -26,11 +26,11 @@ public interface EngineServices {
         return service(InboxService.class);
     }
 
-    public default DocumentService documents() {
+    default DocumentService documents() {
         return service(DocumentService.class);
     }
 
-    public default SlaService sla() {
+    default SlaService sla() {
         return service(SlaService.class);
     }
 

@@ -23,19 +23,19 @@ public interface ErasureService {
      * Returns the subjects of the case's personal fields, plus the applicant if the case has documents, in no
      * particular order. Restricted to data officers.
      */
-    public List<DataSubject> dataSubjects(Actor actor, @RouteByCase String caseNumber);
+    List<DataSubject> dataSubjects(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Returns the holds that currently prevent erasing this person. An applicant's key is shared by all their cases, so
      * any of them may impose a hold.
      */
-    public List<Hold> holds(Actor actor, String caseNumber, String personId);
+    List<Hold> holds(Actor actor, String caseNumber, String personId);
 
     /**
      * Returns the readable documents and comments of the affected cases, and whether the erasure would make each
      * unreadable. Grouped by case, oldest first. Restricted to data officers; content is not disclosed.
      */
-    public List<AffectedDocument> affectedDocuments(Actor actor, String caseNumber, String personId);
+    List<AffectedDocument> affectedDocuments(Actor actor, String caseNumber, String personId);
 
     /**
      * Requests an erasure.
@@ -48,12 +48,12 @@ public interface ErasureService {
      *     list the {@code cases}
      */
     @Command("erasures.request")
-    public String request(
+    String request(
             Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds);
 
     /** Withdraws a request (as its requester) or declines it (as a data officer who is not the applicant). */
     @Command("erasures.decline")
-    public void decline(Actor actor, String erasureId);
+    void decline(Actor actor, String erasureId);
 
     /**
      * Confirms another user's request and executes it. Keys are resolved now and include those of entries removed from
@@ -65,16 +65,16 @@ public interface ErasureService {
      *     including a case submitted after the request
      */
     @Command(value = "erasures.confirm", onRetry = "get")
-    public Erasure confirm(Actor actor, String erasureId);
+    Erasure confirm(Actor actor, String erasureId);
 
     /**
      * Lists up to 500 erasures, undecided ones first, then newest first. Data officers see all of them; other users see
      * their own.
      */
-    public List<Erasure> list(Actor actor);
+    List<Erasure> list(Actor actor);
 
     /** @throws EngineException.NotFound unless the erasure is in the user's {@link #list} */
-    public default Erasure get(Actor actor, String erasureId) {
+    default Erasure get(Actor actor, String erasureId) {
         return list(actor).stream()
                 .filter(erasure -> erasure.id().equals(erasureId))
                 .findFirst()
@@ -88,13 +88,13 @@ public interface ErasureService {
      *
      * @throws EngineException.NotFound if the erasure has not been executed yet
      */
-    public Receipt certificate(Actor actor, String erasureId);
+    Receipt certificate(Actor actor, String erasureId);
 
     /**
      * The public legal basis of an erasure. See Art 47 of the Personal Information Protection Law of the PRC, and ADR
      * 0006.
      */
-    public enum LegalBasis {
+    enum LegalBasis {
         /** The person requests erasure and the purpose of processing has been fulfilled. */
         PERSON_REQUEST,
         /** The person withdrew their consent to processing. */
@@ -108,7 +108,7 @@ public interface ErasureService {
     }
 
     /** The state of an erasure. */
-    public enum State {
+    enum State {
         REQUESTED,
         DECLINED,
         /** Confirmed; the keys are about to be destroyed. */
@@ -128,7 +128,7 @@ public interface ErasureService {
      * @param fields the fields encrypted with that key. List entries show their distinguishing values, except numbers
      *     as long as telephone or identity numbers; all other values are hidden
      */
-    public record DataSubject(
+    record DataSubject(
             String id, boolean applicant, boolean former, boolean erased, List<CaseService.Field> fields) {}
 
     /**
@@ -137,7 +137,7 @@ public interface ErasureService {
      * @param by person id
      * @param becomesUnreadable whether it would be unreadable after the erasure
      */
-    public record AffectedDocument(
+    record AffectedDocument(
             String caseNumber, Kind kind, String by, String organisation, Instant at, boolean becomesUnreadable) {
 
         /** The type of the item. */
@@ -148,7 +148,7 @@ public interface ErasureService {
     }
 
     /** The reason data must be retained. */
-    public enum HoldKind {
+    enum HoldKind {
         /** The case is running. */
         OPEN_CASE,
         /** The model's {@code retentionDays} have not elapsed since the case ended. */
@@ -156,10 +156,10 @@ public interface ErasureService {
     }
 
     /** @param until when the hold ends; empty if not yet known */
-    public record Hold(HoldKind kind, String caseNumber, Optional<Instant> until) {}
+    record Hold(HoldKind kind, String caseNumber, Optional<Instant> until) {}
 
     /** The progress of an erasure of any kind. */
-    public interface Progress {
+    interface Progress {
 
         String id();
 
@@ -193,7 +193,7 @@ public interface ErasureService {
      * @param keys all keys that it erases; empty until confirmed
      * @param overriddenHolds the kinds of hold that it overrides
      */
-    public record Erasure(
+    record Erasure(
             String id,
             String caseNumber,
             String person,

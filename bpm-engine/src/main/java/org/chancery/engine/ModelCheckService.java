@@ -7,11 +7,11 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 public interface ModelCheckService {
 
     /** Validates the files. Read-only; requires read access to {@link DraftService}. */
-    public Result check(Actor actor, ModelFiles files);
+    Result check(Actor actor, ModelFiles files);
 
     /**
      * @param errors findings that block deployment
      * @param warnings findings that need review but do not block deployment
      */
-    public record Result(List<Finding> errors, List<Finding> warnings) {}
+    record Result(List<Finding> errors, List<Finding> warnings) {}
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 public interface OrganisationService {
 
     /** Maximum length of a substitution, in days. */
-    public int MAX_SUBSTITUTION_DAYS = 366;
+    int MAX_SUBSTITUTION_DAYS = 366;
 
     /**
      * Assigns a task regardless of its current assignee. Restricted to supervisors of its group and administrators.
@@ -24,17 +24,17 @@ public interface OrganisationService {
      * @param toPersonId an {@linkplain #enrol enrolled} user who could claim the task
      */
     @Command("organisation.assign")
-    public void assign(Actor actor, @RouteById String taskId, String toPersonId);
+    void assign(Actor actor, @RouteById String taskId, String toPersonId);
 
     /** Permanently transfers the actor's task to a user to whom it could be {@linkplain #assign assigned}. */
     @Command("organisation.delegate")
-    public void delegate(Actor actor, @RouteById String taskId, String toPersonId);
+    void delegate(Actor actor, @RouteById String taskId, String toPersonId);
 
     /** Returns the ids of the users to whom the actor can transfer the task; empty if they may not transfer it. */
-    public List<String> eligibleAssignees(Actor actor, @RouteById String taskId);
+    List<String> eligibleAssignees(Actor actor, @RouteById String taskId);
 
     /** Returns the actor's permissions on a task that they can open or assign. */
-    public TaskPermissions taskPermissions(Actor actor, @RouteById String taskId);
+    TaskPermissions taskPermissions(Actor actor, @RouteById String taskId);
 
     /**
      * Records account data so that the engine can authorise these users while they are not signed in. Like creating an
@@ -42,74 +42,74 @@ public interface OrganisationService {
      * never been in a group are not listed.
      */
     @Command("organisation.enrol")
-    public void enrol(List<Actor> people);
+    void enrol(List<Actor> people);
 
     /** Returns the whole chart for administrators and auditors, and the user's own organisation for others. */
-    public OrgChart chart(Actor actor);
+    OrgChart chart(Actor actor);
 
     /** Adds a department or replaces the one with the same code. Only administrators may change the chart. */
     @Command("organisation.save-department")
-    public void saveDepartment(Actor administrator, Department department);
+    void saveDepartment(Actor administrator, Department department);
 
     /** Adds a position or replaces the one with the same code. */
     @Command("organisation.save-position")
-    public void savePosition(Actor administrator, Position position);
+    void savePosition(Actor administrator, Position position);
 
     /** Removes a department, which must have no positions. */
     @Command("organisation.remove-department")
-    public void removeDepartment(Actor administrator, String code);
+    void removeDepartment(Actor administrator, String code);
 
     /** Removes a position, which must be vacant. */
     @Command("organisation.remove-position")
-    public void removePosition(Actor administrator, String code);
+    void removePosition(Actor administrator, String code);
 
     /**
      * @param position the position code; empty for none
      * @param onDuty false for a user who takes no tasks, e.g. one who has left
      */
     @Command("organisation.assign-position")
-    public void assignPosition(Actor administrator, String personId, String position, boolean onDuty);
+    void assignPosition(Actor administrator, String personId, String position, boolean onDuty);
 
     /**
      * Lets a colleague in the same organisation see and do an absent user's work. Restricted to the absent user, their
      * supervisor and administrators. A user cannot be absent and a deputy at the same time.
      */
     @Command("organisation.create-substitution")
-    public void createSubstitution(Actor actor, SubstitutionTerms terms);
+    void createSubstitution(Actor actor, SubstitutionTerms terms);
 
     /** Ends a substitution now. Restricted to its deputy and users who could have created it. */
     @Command("organisation.end-substitution")
-    public void endSubstitution(Actor actor, String id);
+    void endSubstitution(Actor actor, String id);
 
     /** Returns the substitutions that the user could end, including those of the last 30 days, latest first. */
-    public List<Substitution> substitutions(Actor actor);
+    List<Substitution> substitutions(Actor actor);
 
     /** Returns the ids of the users for whom the actor may appoint a deputy. */
-    public List<String> substitutableUsers(Actor actor);
+    List<String> substitutableUsers(Actor actor);
 
     /**
      * @param canComplete whether the user is the assignee or the assignee's substitute
      * @param onBehalfOf person id of the user on whose behalf they would act
      * @param barred whether separation of duties excludes either of them because of an earlier step in the case
      */
-    public record TaskPermissions(
+    record TaskPermissions(
             boolean canComplete, Optional<String> onBehalfOf, boolean barred, boolean canAssign, boolean canDelegate) {}
 
     /** The organisation chart. Each list is sorted by code or person id. */
-    public record OrgChart(List<Department> departments, List<Position> positions, List<Member> members) {}
+    record OrgChart(List<Department> departments, List<Position> positions, List<Member> members) {}
 
     /**
      * @param organisation code of the authority it belongs to, as in {@link Actor#organisation}
      * @param jurisdictions code prefixes of the jurisdictions it serves, as in {@link ShardRegistry}; empty for all
      */
-    public record Department(String code, String organisation, String name, Set<String> jurisdictions) {}
+    record Department(String code, String organisation, String name, Set<String> jurisdictions) {}
 
     /**
      * @param department the department code
      * @param groups the candidate groups whose tasks it handles
      * @param jurisdictions a subset of the department's; empty for all of them
      */
-    public record Position(
+    record Position(
             String code, String department, String name, Set<String> groups, Set<String> jurisdictions) {}
 
     /**
@@ -118,7 +118,7 @@ public interface OrganisationService {
      * @param groups the candidate groups allowed by both account and position
      * @param jurisdictions the jurisdictions the member is restricted to; empty for all
      */
-    public record Member(
+    record Member(
             Actor account, String position, boolean onDuty, Set<String> groups, Set<String> jurisdictions) {
 
         public String personId() {
@@ -133,8 +133,8 @@ public interface OrganisationService {
      * @param until exclusive
      * @param services keys of the services it applies to; empty for all
      */
-    public record SubstitutionTerms(String absent, String deputy, Instant from, Instant until, Set<String> services) {}
+    record SubstitutionTerms(String absent, String deputy, Instant from, Instant until, Set<String> services) {}
 
     /** @param setBy person id */
-    public record Substitution(String id, SubstitutionTerms terms, String setBy) {}
+    record Substitution(String id, SubstitutionTerms terms, String setBy) {}
 }

@@ -21,10 +21,10 @@ public interface ScenarioService {
     /**
      * Warms up a sandbox for these files, which takes seconds the first time. Does nothing while a scenario is running.
      */
-    public void prepare(Actor actor, ModelFiles files);
+    void prepare(Actor actor, ModelFiles files);
 
     /** Runs every {@code .scenario} file against the other files. */
-    public default Report run(Actor actor, ModelFiles files) {
+    default Report run(Actor actor, ModelFiles files) {
         return run(actor, files, files.filterBySuffix(ModelFiles.SCENARIO).keySet(), (result, remaining) -> true);
     }
 
@@ -34,13 +34,13 @@ public interface ScenarioService {
      * @param shouldContinue called on the caller's thread with each result and the number remaining; returning false
      *     stops the run
      */
-    public Report run(Actor actor, ModelFiles files, Set<String> selected, BiPredicate<Result, Integer> shouldContinue);
+    Report run(Actor actor, ModelFiles files, Set<String> selected, BiPredicate<Result, Integer> shouldContinue);
 
     /** Returns the names of the {@code .scenario} files that only define the default application for others. */
-    public Set<String> sharedFiles(ModelFiles files);
+    Set<String> sharedFiles(ModelFiles files);
 
     /** Runs a scenario text, which may be empty, and returns the resulting state and available actions. */
-    public Playback play(Actor actor, ModelFiles files, String text);
+    Playback play(Actor actor, ModelFiles files, String text);
 
     /**
      * Runs a scenario text plus one more move. The returned text includes the move, with its results as expectations.
@@ -48,19 +48,19 @@ public interface ScenarioService {
      * @param languageTag language of the added sentences: {@code en}, otherwise Chinese
      * @throws EngineException.InvalidInput if the move's values are invalid for its form
      */
-    public Playback record(Actor actor, ModelFiles files, String text, Move move, String languageTag);
+    Playback record(Actor actor, ModelFiles files, String text, Move move, String languageTag);
 
     /** Returns all sentence patterns of the scenario language. */
-    public Phrases phrases(String languageTag);
+    Phrases phrases(String languageTag);
 
     /** Sentence patterns with placeholders in angle brackets. */
-    public record Phrases(List<String> actions, List<String> expectations) {}
+    record Phrases(List<String> actions, List<String> expectations) {}
 
     /**
      * @param results sorted by file name
      * @param reachable all parts of the models that can be covered
      */
-    public record Report(List<Result> results, Coverage reachable) {
+    record Report(List<Result> results, Coverage reachable) {
 
         /** Creates a report without coverage. */
         public Report(List<Result> results) {
@@ -76,7 +76,7 @@ public interface ScenarioService {
     }
 
     /** @param millis the running time, excluding sandbox start-up */
-    public record Result(String file, Optional<Failure> failure, Coverage reached, long millis) {
+    record Result(String file, Optional<Failure> failure, Coverage reached, long millis) {
 
         public boolean passed() {
             return failure.isEmpty();
@@ -90,15 +90,15 @@ public interface ScenarioService {
      * @param text the text of that line
      * @param reasons the first describes the failure; any others explain it
      */
-    public record Failure(int line, String text, List<Reason> reasons) {}
+    record Failure(int line, String text, List<Reason> reasons) {}
 
     /**
      * @param subject a field, or a file and element; may be empty
      * @param code the message bundle key
      */
-    public record Reason(String subject, String code, Map<String, Object> details) {}
+    record Reason(String subject, String code, Map<String, Object> details) {}
 
-    public record Coverage(Set<Part> parts) {
+    record Coverage(Set<Part> parts) {
 
         public static final Coverage NONE = new Coverage(Set.of());
 
@@ -123,7 +123,7 @@ public interface ScenarioService {
     }
 
     /** A part of a model that a case can reach. */
-    public record Part(String file, Kind kind, String id) {
+    record Part(String file, Kind kind, String id) {
         public enum Kind {
             ELEMENT,
             FLOW,
@@ -138,7 +138,7 @@ public interface ScenarioService {
      * @param position the position of its case; empty before a case is submitted or after a failure
      * @param nextTimer the first minute by which a timer will have fired
      */
-    public record Playback(
+    record Playback(
             String text,
             Optional<Failure> failure,
             Instant now,
@@ -151,7 +151,7 @@ public interface ScenarioService {
      * @param tokens ids of the active elements
      * @param passed ids of the elements and flows reached
      */
-    public record Position(CaseService.Summary summary, String diagram, List<String> tokens, List<String> passed) {}
+    record Position(CaseService.Summary summary, String diagram, List<String> tokens, List<String> passed) {}
 
     /**
      * An action that can be performed next.
@@ -162,7 +162,7 @@ public interface ScenarioService {
      * @param form form-js schema
      * @param values the form's initial values
      */
-    public record AvailableAction(
+    record AvailableAction(
             Kind kind, String group, String target, String name, String form, Map<String, Object> values) {
         public enum Kind {
             APPLICATION,
@@ -172,7 +172,7 @@ public interface ScenarioService {
         }
     }
 
-    public sealed interface Move {
+    sealed interface Move {
 
         /** @param values as submitted by the action's form */
         record Perform(AvailableAction action, Map<String, Object> values) implements Move {}

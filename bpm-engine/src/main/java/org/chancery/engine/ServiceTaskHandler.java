@@ -12,10 +12,10 @@ import java.util.Set;
 @FunctionalInterface
 public interface ServiceTaskHandler {
 
-    public void run(Context context);
+    void run(Context context);
 
     /** Returns the effects that model validation may rely on. By default, a handler declares none. */
-    public default Effects effects() {
+    default Effects effects() {
         return Effects.settingStatus();
     }
 
@@ -23,7 +23,7 @@ public interface ServiceTaskHandler {
      * @param startsClock whether the case has promised and statutory deadlines afterwards
      * @param statuses the handler always sets one of these; empty if it may set none
      */
-    public record Effects(boolean startsClock, Set<CaseService.Status> statuses) {
+    record Effects(boolean startsClock, Set<CaseService.Status> statuses) {
 
         public static final Effects CLOCK = new Effects(true, Set.of());
 
@@ -52,7 +52,7 @@ public interface ServiceTaskHandler {
     }
 
     /** A handler's view of the case. */
-    public interface Context {
+    interface Context {
 
         String caseNumber();
 

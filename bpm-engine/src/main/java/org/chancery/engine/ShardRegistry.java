@@ -14,13 +14,13 @@ import java.util.Set;
 public interface ShardRegistry {
 
     /** The initial shard. It serves every jurisdiction not assigned to another. */
-    public String MAIN = "main";
+    String MAIN = "main";
 
     /** Valid names for additional shards, e.g. {@code east}. A shard's case numbers end with its name. */
-    public String NAME_PATTERN = "[a-z][a-z0-9]{0,15}";
+    String NAME_PATTERN = "[a-z][a-z0-9]{0,15}";
 
     /** Valid jurisdictions: a full code, or a prefix that matches all codes starting with it. */
-    public String JURISDICTION_PATTERN = "[A-Za-z0-9-]{1,32}";
+    String JURISDICTION_PATTERN = "[A-Za-z0-9-]{1,32}";
 
     /**
      * The state of a shard on this node.
@@ -29,7 +29,7 @@ public interface ShardRegistry {
      * @param engine the shard's own engine, which callers must not close; empty until it has started
      * @param startupError for operators: the reason the last start failed; starts are retried indefinitely
      */
-    public record Shard(
+    record Shard(
             String name, List<String> jurisdictions, Optional<Engine> engine, Optional<String> startupError) {
 
         public Shard {
@@ -38,10 +38,10 @@ public interface ShardRegistry {
     }
 
     /** Returns the shards known to this node: the main shard, then the others by name. Never blocks. */
-    public List<Shard> all();
+    List<Shard> all();
 
     /** Returns the main engine, followed by the running engines whose database is available. */
-    public default List<Engine> engines() {
+    default List<Engine> engines() {
         return all().stream()
                 .flatMap(shard -> shard
                         .engine()
@@ -58,10 +58,10 @@ public interface ShardRegistry {
      * @throws EngineException.NotFound if there is no such shard
      * @throws EngineException.NotCurrent if it is not running on this node
      */
-    public Engine engine(String name);
+    Engine engine(String name);
 
     /** Returns the name of the shard that a case number belongs to, whether or not the case exists. */
-    public String shardOf(String caseNumber);
+    String shardOf(String caseNumber);
 
     /**
      * Adds a shard permanently, without downtime; every node starts it within seconds. New applications for these
@@ -74,5 +74,5 @@ public interface ShardRegistry {
      * @throws EngineException.InvalidInput if {@code name} or {@code jurisdictions} is invalid; the problem identifies
      *     the field
      */
-    public void add(Actor administrator, String name, Set<String> jurisdictions);
+    void add(Actor administrator, String name, Set<String> jurisdictions);
 }

@@ -24,10 +24,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public @interface EachDatabase {
 
     /** Tag of a method that does not apply to PostgreSQL. */
-    public String H2_ONLY = "h2-only";
+    String H2_ONLY = "h2-only";
 
     /** Tag of a class that the fast tier runs on PostgreSQL too. */
-    public String BOTH_IN_FAST_TIER = "database-fast";
+    String BOTH_IN_FAST_TIER = "database-fast";
 
     /** Requires a PostgreSQL server in the run that uses one. */
     final class ServerCondition implements ExecutionCondition {

@@ -94,7 +94,7 @@ class LedgerArchitectureTest {
                     "org.chancery.rules..",
                     "org.chancery.trust..",
                     "org.chancery.processes..",
-                    "org.chancery.twin..",
+                    "org.chancery.features..",
                     "org.chancery.console..");
 
     /** Every package is its own slice, including the root package and nested packages. */

@@ -9,7 +9,7 @@ import org.chancery.engine.identity.ApprovalPolicy;
 /** Authorises access to the workbench. */
 public final class WorkbenchPermissions {
 
-    /** Whoever may edit drafts may also approve the releases of others. */
+    /** Users who may edit drafts may also approve the releases of others. */
     public static final ApprovalPolicy APPROVAL = new ApprovalPolicy(
             List.of(Role.ADMINISTRATOR, Role.ANALYST), "workbench.analysts-only", "release.same-person");
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class ConsoleMessagesTest {
 
     private static final Pattern ERROR = Pattern.compile(
-            "(?:NotPermitted|AlreadyDone|InvalidInput|Problem)(?:\\.\\w+)?\\(\\s*(?:\"\\w*\",\\s*)?\"([a-z]+\\.[a-z-]+[a-z])\"");
+            "(?:NotPermitted|AlreadyDone|InvalidInput|Problem|requireRole)(?:\\.\\w+)?\\(\\s*(?:\"\\w*\",\\s*)?\"([a-z]+\\.[a-z-]+[a-z])\"");
 
     private static final Pattern KEY = Pattern.compile(
             "(?:\\bt|getTranslation|\\bitem|NavigationItem|PublicLink|link|button|muted)\\(\\s*(?:nav, )?\"([a-z][A-Za-z.-]+[a-z])\"");
@@ -51,9 +51,14 @@ class ConsoleMessagesTest {
         for (Path file : MainSources.files("java", ".java")) {
             if (MainSources.relativePath(file).matches("(twin-console|features)/.*")) {
                 String source = expandTableKeys(Files.readString(file));
-                Stream.of(KEY, ERROR)
-                        .flatMap(pattern -> pattern.matcher(source).results())
-                        .forEach(key -> keys.add(key.group(1)));
+                KEY.matcher(source).results().forEach(key -> keys.add(key.group(1)));
+                String prefix = MainSources.relativePath(file).contains("/console/api/") ? "api." : "";
+                ERROR.matcher(source)
+                        .results()
+                        .map(error -> error.group(1))
+                        .filter(code ->
+                                texts.find(prefix + code, Locale.ENGLISH).isEmpty())
+                        .forEach(keys::add);
             }
         }
 

@@ -17,7 +17,7 @@ public interface ErasureSource<E extends Progress> {
      *
      * @param column the heading of the list's first column, which also holds case numbers
      */
-    public record Search(String parameter, String label, String button, String column) {}
+    record Search(String parameter, String label, String button, String column) {}
 
     Search search();
 

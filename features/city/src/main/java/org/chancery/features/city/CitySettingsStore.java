@@ -15,6 +15,7 @@ import org.chancery.ChanceryProperties;
 import org.chancery.DataDirectory;
 import org.chancery.DataDirectoryMode;
 import org.chancery.engine.StartupException;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
@@ -41,6 +42,9 @@ final class CitySettingsStore implements ApplicationListener<ApplicationEnvironm
 
     @Override
     public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
+        if (event.getSpringApplication().getWebApplicationType() == WebApplicationType.NONE) {
+            return; // maintenance commands run no twin, and open a demo's directory without its profile
+        }
         ConfigurableEnvironment environment = event.getEnvironment();
         load(
                 Binder.get(environment)

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.chancery.OfflineNode;
 import org.chancery.StartupDiagnostics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,16 @@ class CitySettingsStoreTest {
                 .satisfies(
                         error -> assertThat(StartupDiagnostics.describe(error).orElseThrow())
                                 .contains("for demonstrations", "Nothing was started"));
+    }
+
+    @Test
+    void maintenanceCommandsOpenASimulatedCityWithoutTheDemoProfile() {
+        environment.setProperty("chancery.city.simulated", "true");
+        CitySettingsStore.save(data, start("demo"));
+
+        try (OfflineNode node = new OfflineNode("--chancery.data=" + data)) {
+            assertThat(node.properties().data()).isEqualTo(data);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.chancery.ledger.raft.storage;
 
+import org.chancery.ledger.SideLedgerService;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -79,7 +80,7 @@ public record SideLedgerProgress(long next, long initialSize, Set<String> ledger
             return Optional.of(new SideLedgerProgress(
                     Long.parseLong(first[0]),
                     Long.parseLong(first[1]),
-                    Arrays.stream(first).skip(2).collect(Collectors.toSet()),
+                    Arrays.stream(first).filter(part -> part.matches(SideLedgerService.NAME_PATTERN)).collect(Collectors.toSet()),
                     anchors));
         } catch (RuntimeException torn) {
             return Optional.empty();

@@ -21,7 +21,6 @@ import org.chancery.engine.node.EngineNode;
 import org.chancery.features.city.models.CityServiceBundles;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.processes.scenario.ScenarioEngineFixture;
-import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,15 +30,15 @@ import org.junit.jupiter.api.Test;
 class CityScenariosTest {
 
     private static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Actor.Role.ANALYST), Set.of());
-    private static final LegalClock LEGAL = TestCalendar.legalClock();
+    private static final List<ServiceBundle> SERVICES = CityServiceBundles.bundles(TestCalendar.legalClock());
 
     private static Engine engine;
 
     @BeforeAll
     static void open() {
         Clock clock = new MovableClock(Instant.parse("2026-12-28T00:00:00Z"));
-        EngineConfig config =
-                new EngineConfig("engine-1", new EngineConfig.Database.Memory(), clock, List.of(), Map.of(), false);
+        EngineConfig config = new EngineConfig(
+                "engine-1", new EngineConfig.Database.Memory(), clock, SERVICES, Map.of(), false);
         engine = EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
     }
 
@@ -50,7 +49,7 @@ class CityScenariosTest {
 
     @Test
     void cityScenariosPassAndCoverEveryPath() throws IOException {
-        for (ServiceBundle service : CityServiceBundles.bundles(LEGAL)) {
+        for (ServiceBundle service : SERVICES) {
             assertThat(engine.service(ModelCheckService.class).check(ANALYST, ModelFiles.read(service.resources())))
                     .isEqualTo(new ModelCheckService.Result(List.of(), List.of()));
             ScenarioService.Report report = ScenarioEngineFixture.runShipped(engine, service);
