@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.conformance.ModelExpression;
-import org.chancery.engine.model.TemplateHandler;
+import org.chancery.engine.model.ElementTemplateHandler;
 import org.operaton.bpm.model.xml.instance.DomElement;
 
 /**
@@ -101,6 +101,6 @@ record ElementDetails(
 
     /** Returns whether it calls a Java handler, whose behaviour is known only from recorded cases. */
     boolean hasJavaHandler() {
-        return !handler.isEmpty() && !handler.equals("sendMessage") && !TemplateHandler.NAMES.contains(handler);
+        return !handler.isEmpty() && !handler.equals("sendMessage") && !ElementTemplateHandler.NAMES.contains(handler);
     }
 }

@@ -23,7 +23,7 @@ import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.model.ModelStep;
 import org.chancery.engine.model.ProcessMetadata;
-import org.chancery.engine.model.TemplateHandler;
+import org.chancery.engine.model.ElementTemplateHandler;
 import org.operaton.bpm.model.xml.ModelException;
 import org.operaton.bpm.model.xml.instance.DomElement;
 
@@ -143,7 +143,7 @@ final class SimulationPlan {
     }
 
     /** Returns the node's template, parsed as for a deployment. */
-    Optional<TemplateHandler> template(ProcessNode node) {
+    Optional<ElementTemplateHandler> template(ProcessNode node) {
         return Optional.ofNullable(steps.get(node.id())).flatMap(ModelStep::template);
     }
 

@@ -13,7 +13,7 @@ import org.chancery.engine.BacktestService.Reason;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.backtest.StepEffect.Assigned;
 import org.chancery.engine.conformance.ProcessNode;
-import org.chancery.engine.model.TemplateHandler;
+import org.chancery.engine.model.ElementTemplateHandler;
 
 /** Supplies the results of users, workers and handlers in a simulation: recorded if possible, else assumed. */
 final class StepResultProvider {
@@ -98,7 +98,7 @@ final class StepResultProvider {
                 activity.isPresent()
                         ? replayEffects(node, activity.get(), now)
                         : unknownAssignments(detail.resultVariables().stream()));
-        if (TemplateHandler.NAMES.contains(detail.handler())) {
+        if (ElementTemplateHandler.NAMES.contains(detail.handler())) {
             return applyTemplate(node, activity.isPresent(), effects);
         }
         if (detail.hasJavaHandler()) {
@@ -113,18 +113,18 @@ final class StepResultProvider {
     /** @param effects the activity instance's recorded effects, if the case executed it */
     private List<StepEffect> applyTemplate(ProcessNode node, boolean wasRecorded, List<StepEffect> effects) {
         switch (result.plan.template(node).orElseThrow(() -> new UndecidedException(Reason.STUCK, node.id()))) {
-            case TemplateHandler.Notify notify -> {
+            case ElementTemplateHandler.Notify notify -> {
                 effects.removeIf(StepEffect.StatusSet.class::isInstance);
                 effects.add(new StepEffect.StatusSet(notify.status()));
             }
-            case TemplateHandler.StartClock(SlaPolicy limits) -> {
+            case ElementTemplateHandler.StartClock(SlaPolicy limits) -> {
                 effects.removeIf(StepEffect.ClockStarted.class::isInstance);
                 if (result.slaClock.runs.isEmpty()) { // reaching this step again does not restart the clock
                     effects.addAll(0, unknownAssignments(Stream.of("calendarProvisional")));
                     effects.add(new StepEffect.ClockStarted(limits.promised(), limits.statutory(), false));
                 }
             }
-            case TemplateHandler.Issue issue -> {
+            case ElementTemplateHandler.Issue issue -> {
                 if (!wasRecorded || !originalModel.template(node).equals(Optional.of(issue))) {
                     return unknownAssignments(Stream.of(issue.numberIn()));
                 }

@@ -14,7 +14,7 @@ import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.ProcessMetadata;
-import org.chancery.engine.model.TemplateHandler;
+import org.chancery.engine.model.ElementTemplateHandler;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.PersonalFieldRepository;
@@ -119,8 +119,8 @@ final class CaseFieldReader {
                 .distinct()
                 .flatMap(form -> models.files().form(definitionId, form).fields().stream())
                 .forEach(field -> fields.putIfAbsent(field.key(), field));
-        for (TemplateHandler template : new TreeMap<>(process.templates()).values()) {
-            if (template instanceof TemplateHandler.Issue issue) {
+        for (ElementTemplateHandler template : new TreeMap<>(process.templates()).values()) {
+            if (template instanceof ElementTemplateHandler.Issue issue) {
                 fields.putIfAbsent(issue.numberIn(), FormField.result(issue.numberIn()));
             }
         }

@@ -50,7 +50,7 @@ public final class LedgerConformance {
         models = new VerifiedModelCache(store.<ModelFileSource>map(known -> new CachingModelSource(modelSource, known))
                 .orElse(modelSource));
         cases = new TrackedCaseCache(
-                name -> new CaseTracker(name, new CaseReplayer(name, models, feel, deployments), deployments, times),
+                name -> new CaseReplayTracker(name, new CaseReplayer(name, models, feel, deployments), deployments, times),
                 store,
                 limit);
     }
@@ -92,20 +92,20 @@ public final class LedgerConformance {
             throw new IllegalArgumentException("record " + next + " is next, not " + leaf);
         }
         ParsedEntry entry = ParsedEntry.parse(leaf, publicPart);
-        Map<String, CaseTracker> affected = new LinkedHashMap<>();
+        Map<String, CaseReplayTracker> affected = new LinkedHashMap<>();
         entry.cases().forEach(name -> affected.put(name, cases.open(name)));
         next++;
         cases.beginEntry(affected.values(), leaf, publicPart);
         List<CheckerFinding> found = read(entry, affected);
         affected.values().stream()
-                .filter(CaseTracker::hasEnded)
-                .map(CaseTracker::name)
+                .filter(CaseReplayTracker::hasEnded)
+                .map(CaseReplayTracker::name)
                 .forEach(ended::add);
         cases.endEntry(leaf);
         return found;
     }
 
-    private List<CheckerFinding> read(ParsedEntry entry, Map<String, CaseTracker> affected) {
+    private List<CheckerFinding> read(ParsedEntry entry, Map<String, CaseReplayTracker> affected) {
         entry.time().ifPresent(time -> {
             times.observe(entry.leaf(), time);
             deployments.observeTime(entry.leaf(), times.median());
@@ -132,7 +132,7 @@ public final class LedgerConformance {
     }
 
     /** Reports a record that does not disclose what happened, for each of its cases or without a case. */
-    private List<CheckerFinding> reportHidden(long leaf, String code, Map<String, CaseTracker> affected) {
+    private List<CheckerFinding> reportHidden(long leaf, String code, Map<String, CaseReplayTracker> affected) {
         if (affected.isEmpty()) {
             CheckerFinding finding =
                     new CheckerFinding(CheckerFinding.Kind.NOT_JUDGED, "", leaf, -1, "", code, Map.of());
@@ -210,7 +210,7 @@ public final class LedgerConformance {
     }
 
     /** Finds omissions. An uncheckable case has none, because its position is unknown. */
-    private List<CheckerFinding> omissions(CaseTracker tracker) {
+    private List<CheckerFinding> omissions(CaseReplayTracker tracker) {
         CaseReplayer replay = tracker.replay();
         if (replay.isUncheckable()) {
             return List.of();

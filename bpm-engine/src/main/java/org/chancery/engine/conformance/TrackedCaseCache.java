@@ -27,7 +27,7 @@ final class TrackedCaseCache {
     /** A case that is open in the UI is queried repeatedly. */
     private static final int QUERY_CACHE_SIZE = 8;
 
-    private final Function<String, CaseTracker> trackerFactory;
+    private final Function<String, CaseReplayTracker> trackerFactory;
     private final Map<String, Entry> resident;
     /** Cases replayed for a query, as of that query. */
     private final Map<String, Entry> queryCache = new LruCache<>(QUERY_CACHE_SIZE);
@@ -37,13 +37,13 @@ final class TrackedCaseCache {
 
     /** A case in memory. */
     private static final class Entry {
-        final CaseTracker tracker;
+        final CaseReplayTracker tracker;
         /** {@link #chain} over the entries so far. */
         byte[] digest = new byte[0];
 
         boolean persisted;
 
-        Entry(CaseTracker tracker) {
+        Entry(CaseReplayTracker tracker) {
             this.tracker = tracker;
         }
     }
@@ -52,7 +52,7 @@ final class TrackedCaseCache {
      * @param trackerFactory creates the tracker for a case
      * @param capacity the number of cases held in memory if there is a store
      */
-    TrackedCaseCache(Function<String, CaseTracker> trackerFactory, Optional<CheckerStateStore> store, int capacity) {
+    TrackedCaseCache(Function<String, CaseReplayTracker> trackerFactory, Optional<CheckerStateStore> store, int capacity) {
         this.trackerFactory = trackerFactory;
         this.store = store;
         this.capacity = capacity;
@@ -65,7 +65,7 @@ final class TrackedCaseCache {
      * @throws LedgerException if the required data is currently unavailable
      * @throws CheckerStateStore.StateMismatchException if the replay does not match the stored summary
      */
-    CaseTracker open(String name) {
+    CaseReplayTracker open(String name) {
         Entry known = resident.get(name);
         if (known != null) {
             return known.tracker;
@@ -95,8 +95,8 @@ final class TrackedCaseCache {
     }
 
     /** Starts processing an entry that affects these cases. */
-    void beginEntry(Collection<CaseTracker> cases, long leaf, byte[] entry) {
-        for (CaseTracker tracker : cases) {
+    void beginEntry(Collection<CaseReplayTracker> cases, long leaf, byte[] entry) {
+        for (CaseReplayTracker tracker : cases) {
             Entry cached = resident.computeIfAbsent(tracker.name(), name -> new Entry(tracker));
             tracker.beginEntry(leaf);
             cached.persisted = false;
@@ -161,7 +161,7 @@ final class TrackedCaseCache {
      *
      * @param omissions finds what should have happened in the case but has not
      */
-    Optional<CaseConformance> result(String name, Function<CaseTracker, List<CheckerFinding>> omissions) {
+    Optional<CaseConformance> result(String name, Function<CaseReplayTracker, List<CheckerFinding>> omissions) {
         if (resident.containsKey(name)) {
             return Optional.of(result(resident.get(name).tracker, omissions));
         }
@@ -181,7 +181,7 @@ final class TrackedCaseCache {
     }
 
     /** @throws IllegalStateException if there is a store, because not all cases are in memory */
-    List<CaseConformance> allResults(Function<CaseTracker, List<CheckerFinding>> omissions) {
+    List<CaseConformance> allResults(Function<CaseReplayTracker, List<CheckerFinding>> omissions) {
         if (store.isPresent()) {
             throw new IllegalStateException("not all cases are in memory");
         }
@@ -190,7 +190,7 @@ final class TrackedCaseCache {
                 .toList();
     }
 
-    private static CaseConformance result(CaseTracker tracker, Function<CaseTracker, List<CheckerFinding>> omissions) {
+    private static CaseConformance result(CaseReplayTracker tracker, Function<CaseReplayTracker, List<CheckerFinding>> omissions) {
         StoredCaseSummary summary = tracker.toSummary(new byte[0]);
         List<CheckerFinding> findings = new ArrayList<>(summary.findings());
         findings.addAll(omissions.apply(tracker));

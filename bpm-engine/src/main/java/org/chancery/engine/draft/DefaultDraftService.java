@@ -62,7 +62,7 @@ public record DefaultDraftService(
         WorkbenchPermissions.requireWriteAccess(actor);
         return createDraft(
                 actor,
-                DraftValidator.requireServiceKey(service),
+                DraftContentLimits.requireServiceKey(service),
                 models.findCurrentVersion(service),
                 title,
                 ModelFiles.of(files));
@@ -74,12 +74,12 @@ public record DefaultDraftService(
             Optional<ModelRevisionRef.DeployedVersion> base,
             String title,
             ModelFiles files) {
-        String validTitle = DraftValidator.requireText(title, MAX_NAME_LENGTH);
-        DraftValidator.validateFiles(files);
+        String validTitle = DraftContentLimits.requireText(title, MAX_NAME_LENGTH);
+        DraftContentLimits.validateFiles(files);
         return transactions.executeWithId(actor, (connection, id) -> {
             DraftRepository drafts = new DraftRepository(connection);
-            DraftValidator.requireAtMost(
-                    drafts.findOpen().size() + 1, DraftValidator.MAX_OPEN_DRAFTS, "workbench.too-many-drafts");
+            DraftContentLimits.requireAtMost(
+                    drafts.findOpen().size() + 1, DraftContentLimits.MAX_OPEN_DRAFTS, "workbench.too-many-drafts");
             Instant now = clock.instant();
             drafts.insert(new Draft(id, service, validTitle, base, State.OPEN, actor.personId(), 1, now));
             List<String> all = DraftRevisionRepository.changedFiles(NO_FILES, files);
@@ -120,9 +120,9 @@ public record DefaultDraftService(
         if (changed.isEmpty()) {
             return;
         }
-        DraftValidator.validateFiles(after);
+        DraftContentLimits.validateFiles(after);
         int number = draft.revision() + 1;
-        DraftValidator.requireAtMost(number, DraftValidator.MAX_REVISIONS, "workbench.too-many-revisions");
+        DraftContentLimits.requireAtMost(number, DraftContentLimits.MAX_REVISIONS, "workbench.too-many-revisions");
         Instant now = clock.instant();
         new DraftRevisionRepository(connection)
                 .insert(draft.id(), new Revision(number, now, draft.editor(), "", changed, restored), after);
@@ -135,7 +135,7 @@ public record DefaultDraftService(
         write(actor, connection -> {
             lockAsEditor(connection, actor, revision.draft());
             new DraftRevisionRepository(connection)
-                    .setName(revision, DraftValidator.requireText(name, MAX_NAME_LENGTH));
+                    .setName(revision, DraftContentLimits.requireText(name, MAX_NAME_LENGTH));
             record(connection, transition("model-draft-named", revision.draft()).with("revision", revision.revision()));
         });
     }
@@ -163,8 +163,8 @@ public record DefaultDraftService(
     @Override
     public String addComment(Actor actor, String draft, String file, String element, String text) {
         WorkbenchPermissions.requireReadAccess(actor);
-        String validText = DraftValidator.requireText(text, MAX_COMMENT_LENGTH);
-        DraftValidator.requireAtMost(element.length(), DraftValidator.MAX_ID_LENGTH, "workbench.text-length");
+        String validText = DraftContentLimits.requireText(text, MAX_COMMENT_LENGTH);
+        DraftContentLimits.requireAtMost(element.length(), DraftContentLimits.MAX_ID_LENGTH, "workbench.text-length");
         return transactions.executeWithId(actor, (connection, id) -> {
             Draft open = new DraftRepository(connection).lockOpen(draft);
             if (!new DraftRevisionRepository(connection)
@@ -175,7 +175,7 @@ public record DefaultDraftService(
             }
             DraftCommentRepository comments = new DraftCommentRepository(connection, draft);
             int position = comments.findAll().size();
-            DraftValidator.requireAtMost(position + 1, DraftValidator.MAX_COMMENTS, "workbench.too-many-comments");
+            DraftContentLimits.requireAtMost(position + 1, DraftContentLimits.MAX_COMMENTS, "workbench.too-many-comments");
             comments.insert(
                     new Comment(
                             id,

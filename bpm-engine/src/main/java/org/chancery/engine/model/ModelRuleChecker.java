@@ -31,7 +31,7 @@ public final class ModelRuleChecker {
             new ExpressionRule(),
             new TaskAssignmentRule(),
             new SeparationRule(),
-            new FlowIdRule(),
+            new FlowIdRequiredRule(),
             new ReservedNameRule(),
             new ReferenceRule(),
             new UniqueKeyRule(),

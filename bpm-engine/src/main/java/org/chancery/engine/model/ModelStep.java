@@ -27,7 +27,7 @@ public record ModelStep(
         String reference,
         boolean multiInstance,
         Optional<Duration> target,
-        Optional<TemplateHandler> template) {
+        Optional<ElementTemplateHandler> template) {
 
     /** Extension property of a step: an ISO 8601 duration in days, hours, minutes and seconds, e.g. {@code PT4H}. */
     static final String TARGET = "targetDuration";

@@ -57,7 +57,7 @@ public record ProcessMetadata(
         Optional<String> jurisdiction,
         List<String> inboxColumns,
         MessageDeclarations messaging,
-        Map<String, TemplateHandler> templates,
+        Map<String, ElementTemplateHandler> templates,
         boolean exOfficio) {
 
     /** Extension property of an external task: names of the variables its worker may set, as in {@code publicFacts}. */
@@ -123,7 +123,7 @@ public record ProcessMetadata(
         scope.allNodes()
                 .flatMap(node -> ModelStep.of(node, separated.contains(node.id())).stream())
                 .forEach(step -> steps.put(step.id(), step));
-        Map<String, TemplateHandler> templates = new HashMap<>();
+        Map<String, ElementTemplateHandler> templates = new HashMap<>();
         steps.forEach((id, step) -> step.template().ifPresent(template -> templates.put(id, template)));
         for (var element : BpmnDom.walk(process).toList()) {
             if (element.hasAttribute("id")) {

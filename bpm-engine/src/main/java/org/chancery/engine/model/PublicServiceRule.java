@@ -147,7 +147,7 @@ final class PublicServiceRule implements ModelRule {
 
     private List<Effects> effectsOf(BpmnNode step) {
         return Stream.concat(
-                        TemplateRule.tryParse(step.element()).map(TemplateHandler::effects).stream(),
+                        TemplateRule.tryParse(step.element()).map(ElementTemplateHandler::effects).stream(),
                         calledHandlers(step.element()).flatMap(name -> Stream.ofNullable(handlerEffects.get(name))))
                 .toList();
     }

@@ -18,7 +18,7 @@ import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /**
- * Parses and validates the properties of a {@link TemplateHandler}. Also rejects tasks that read the twin without a
+ * Parses and validates the properties of a {@link ElementTemplateHandler}. Also rejects tasks that read the twin without a
  * purpose.
  */
 final class TemplateRule implements ModelRule.ElementRule {
@@ -59,7 +59,7 @@ final class TemplateRule implements ModelRule.ElementRule {
     }
 
     /** Returns the task's template; empty if it has none or is misconfigured, which is reported as a finding. */
-    static Optional<TemplateHandler> tryParse(Element task) {
+    static Optional<ElementTemplateHandler> tryParse(Element task) {
         try {
             return parse(task);
         } catch (InvalidPropertyException invalid) {
@@ -76,8 +76,8 @@ final class TemplateRule implements ModelRule.ElementRule {
                 .map(call -> call.group(1));
     }
 
-    private static Optional<TemplateHandler> parse(Element element) throws InvalidPropertyException {
-        Optional<String> handler = calledHandler(element).filter(TemplateHandler.NAMES::contains);
+    private static Optional<ElementTemplateHandler> parse(Element element) throws InvalidPropertyException {
+        Optional<String> handler = calledHandler(element).filter(ElementTemplateHandler.NAMES::contains);
         if (handler.isEmpty()) {
             return Optional.empty();
         }
@@ -86,31 +86,31 @@ final class TemplateRule implements ModelRule.ElementRule {
         }
         return Optional.of(
                 switch (handler.get()) {
-                    case TemplateHandler.Issue.NAME -> parseIssue(element);
-                    case TemplateHandler.Notify.NAME ->
-                        new TemplateHandler.Notify(Status.valueOf(requireProperty(element, "status", STATUS)));
+                    case ElementTemplateHandler.Issue.NAME -> parseIssue(element);
+                    case ElementTemplateHandler.Notify.NAME ->
+                        new ElementTemplateHandler.Notify(Status.valueOf(requireProperty(element, "status", STATUS)));
                     default -> parseClock(element);
                 });
     }
 
-    private static TemplateHandler parseIssue(Element element) throws InvalidPropertyException {
+    private static ElementTemplateHandler parseIssue(Element element) throws InvalidPropertyException {
         String variable = requireProperty(element, "numberIn", "[A-Za-z]\\w{0,63}");
         if (FormSchema.RESERVED.contains(variable) || CLOCK_VARIABLES.contains(variable)) {
             throw new InvalidPropertyException("numberIn");
         }
-        return new TemplateHandler.Issue(
+        return new ElementTemplateHandler.Issue(
                 requireProperty(element, "register", CODE),
                 requireProperty(element, "prefix", "[\\p{L}\\p{N}./-]{0,40}"),
                 variable);
     }
 
-    private static TemplateHandler parseClock(Element element) throws InvalidPropertyException {
+    private static ElementTemplateHandler parseClock(Element element) throws InvalidPropertyException {
         int promised = Integer.parseInt(requireProperty(element, "promised", DAYS));
         int statutory = Integer.parseInt(requireProperty(element, "statutory", DAYS));
         if (promised > statutory) {
             throw new InvalidPropertyException("promised");
         }
-        return new TemplateHandler.StartClock(
+        return new ElementTemplateHandler.StartClock(
                 new SlaPolicy(office(element), Days.working(promised), Days.working(statutory), 0, 1, Map.of()));
     }
 

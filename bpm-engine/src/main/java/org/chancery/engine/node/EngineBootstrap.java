@@ -69,7 +69,7 @@ import org.chancery.engine.model.ModelRuleChecker;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.model.RestrictedExpressionEvaluator;
 import org.chancery.engine.model.RestrictedVariableSerializer;
-import org.chancery.engine.model.TemplateHandler;
+import org.chancery.engine.model.ElementTemplateHandler;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
 import org.chancery.engine.persistence.ExceptionTranslator;
@@ -157,7 +157,7 @@ public final class EngineBootstrap {
         Map<Object, Object> beans = new HashMap<>(Map.of(
                 MessageDeclarations.HANDLER_NAME,
                 new SendMessageDelegate(shard, CaseLifecycleListener::findCaseNumber)));
-        TemplateHandler.NAMES.forEach(name -> beans.put(name, delegate(this::findTemplate)));
+        ElementTemplateHandler.NAMES.forEach(name -> beans.put(name, delegate(this::findTemplate)));
         for (ServiceBundle service : config.services()) {
             for (Map.Entry<String, ServiceTaskHandler> handler :
                     service.handlers().entrySet()) {

@@ -1,7 +1,7 @@
 package org.chancery.audit.witness;
 
 import org.chancery.ledger.witness.CheckpointPoller;
-import org.chancery.ledger.witness.PeerComparisonTracker;
+import org.chancery.ledger.witness.WitnessComparisonTracker;
 import org.chancery.ledger.witness.Witness;
 import org.chancery.ledger.witness.BoundedHttpClient;
 import org.chancery.ledger.witness.SplitViewDetector;
@@ -21,7 +21,7 @@ final class RemoteLogMonitor implements AutoCloseable {
     private static final Pattern SHARD = Pattern.compile("/ledgers/(" + SideLedgerService.NAME_PATTERN + ")/*$");
 
     private final Witness witness;
-    private final PeerComparisonTracker comparisons;
+    private final WitnessComparisonTracker comparisons;
     private final BoundedHttpClient http;
     private final URI url;
     private final Optional<ConformanceCheckerFactory> checkerFactory;
@@ -92,7 +92,7 @@ final class RemoteLogMonitor implements AutoCloseable {
     }
 
     /** Compares the peers' cosigned checkpoints with this witness's, once the log has been seen. */
-    List<PeerComparisonTracker.Status> compareWithPeers() {
+    List<WitnessComparisonTracker.Status> compareWithPeers() {
         return origin.stream()
                 .flatMap(known -> peers.stream().map(peer -> peer.compare(known, log)))
                 .map(found -> comparisons.record(found, clock.instant()))

@@ -1,6 +1,6 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.PeerComparisonTracker;
+import org.chancery.ledger.witness.WitnessComparisonTracker;
 import org.chancery.ledger.witness.Witness;
 import org.chancery.ledger.witness.BoundedHttpClient;
 import org.chancery.ledger.witness.SplitViewDetector;
@@ -161,7 +161,7 @@ public final class WitnessCommand implements Callable<Integer> {
     private static int poll(Witness witness, RemoteLogMonitor monitor, WitnessStatusLogger logger, boolean once)
             throws InterruptedException {
         boolean good = logger.logPoll(monitor.poll());
-        List<PeerComparisonTracker.Status> peers = monitor.compareWithPeers();
+        List<WitnessComparisonTracker.Status> peers = monitor.compareWithPeers();
         logger.logPeers(peers);
         logger.logSplitViews(witness.logs());
         if (!once) {
@@ -183,7 +183,7 @@ public final class WitnessCommand implements Callable<Integer> {
     }
 
     /** A peer that cannot be compared may hold another history, so it does not count as agreeing. */
-    private static int comparisonExitCode(List<PeerComparisonTracker.Status> peers, WitnessStatusLogger logger) {
+    private static int comparisonExitCode(List<WitnessComparisonTracker.Status> peers, WitnessStatusLogger logger) {
         if (peers.stream().anyMatch(one -> one.result() instanceof SplitViewDetector.Result.Fork)) {
             return NOT_COSIGNED;
         }

@@ -1,7 +1,7 @@
 package org.chancery.audit.witness;
 
 import org.chancery.ledger.witness.CheckpointPoller;
-import org.chancery.ledger.witness.PeerComparisonTracker;
+import org.chancery.ledger.witness.WitnessComparisonTracker;
 import org.chancery.ledger.witness.SplitViewDetector;
 import java.text.MessageFormat;
 import java.util.Locale;
@@ -41,7 +41,7 @@ final class WitnessMessages {
     }
 
     /** Describes the last comparison and, if it failed, since when it has been failing. */
-    String describeStatus(PeerComparisonTracker.Status status) {
+    String describeStatus(WitnessComparisonTracker.Status status) {
         String comparison = describeComparison(status.result());
         return status.failingSince()
                 .map(since -> comparison + " " + format("peer.since", since))

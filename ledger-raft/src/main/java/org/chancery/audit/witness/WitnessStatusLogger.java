@@ -1,7 +1,7 @@
 package org.chancery.audit.witness;
 
 import org.chancery.ledger.witness.CheckpointPoller;
-import org.chancery.ledger.witness.PeerComparisonTracker;
+import org.chancery.ledger.witness.WitnessComparisonTracker;
 import org.chancery.ledger.witness.WitnessedLog;
 import org.chancery.ledger.witness.SplitViewDetector;
 import java.io.PrintStream;
@@ -54,7 +54,7 @@ final class WitnessStatusLogger {
         }
     }
 
-    void logPeers(List<PeerComparisonTracker.Status> statuses) {
+    void logPeers(List<WitnessComparisonTracker.Status> statuses) {
         List<String> sentences = statuses.stream().map(messages::describeStatus).toList();
         for (int i = 0; i < statuses.size(); i++) {
             if (!lastComparisons.contains(sentences.get(i))) {
@@ -66,7 +66,7 @@ final class WitnessStatusLogger {
     }
 
     /** Reports the peers that could not be compared. */
-    void logNotCompared(List<PeerComparisonTracker.Status> statuses) {
+    void logNotCompared(List<WitnessComparisonTracker.Status> statuses) {
         List<String> left = statuses.stream()
                 .filter(one -> !one.result().isCompared())
                 .map(one -> one.peer().toString())

@@ -70,7 +70,7 @@ public record ReceiptText(
     public String render() {
         StringBuilder text = new StringBuilder();
         text.append(FIRST_LINE).append('\n').append(record).append('\n');
-        values.forEach(value -> text.append(CommittedValueCodec.render(value)).append('\n'));
+        values.forEach(value -> text.append(ReceiptValueCodec.render(value)).append('\n'));
         text.append('\n');
         return text + PROOF_LINE + "\n" + renderProof(index, proof)
                 + checkpoint.note().render();
@@ -95,7 +95,7 @@ public record ReceiptText(
     private static List<CommittedValue> parseValues(LineReader lines) throws MalformedTextException {
         List<CommittedValue> values = new ArrayList<>();
         for (String line = lines.next(); !line.isEmpty(); line = lines.next()) {
-            values.add(CommittedValueCodec.parse(line).orElseThrow(() -> lines.malformed(FormatError.BAD_VALUE)));
+            values.add(ReceiptValueCodec.parse(line).orElseThrow(() -> lines.malformed(FormatError.BAD_VALUE)));
         }
         return values;
     }

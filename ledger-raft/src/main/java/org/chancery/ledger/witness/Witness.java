@@ -38,8 +38,8 @@ public final class Witness implements AutoCloseable {
     private final FileSigningKey attestationKey;
     private final Map<String, WitnessedLog> logs = new ConcurrentSkipListMap<>();
     private final WitnessExtension.Attestor attestor;
-    private final PeerComparisonTracker comparisons = new PeerComparisonTracker();
-    private final Map<String, PeerComparisonTracker> shardComparisons = new ConcurrentSkipListMap<>();
+    private final WitnessComparisonTracker comparisons = new WitnessComparisonTracker();
+    private final Map<String, WitnessComparisonTracker> shardComparisons = new ConcurrentSkipListMap<>();
     private final DirectoryLock lock;
 
     private Witness(
@@ -204,13 +204,13 @@ public final class Witness implements AutoCloseable {
     }
 
     /** Returns the peer comparison status of the main log. */
-    public PeerComparisonTracker comparisons() {
+    public WitnessComparisonTracker comparisons() {
         return comparisons;
     }
 
     /** Returns the peer comparison status of a shard. */
-    public PeerComparisonTracker comparisons(String shard) {
-        return shardComparisons.computeIfAbsent(shard, first -> new PeerComparisonTracker());
+    public WitnessComparisonTracker comparisons(String shard) {
+        return shardComparisons.computeIfAbsent(shard, first -> new WitnessComparisonTracker());
     }
 
     /** The shards that it compares with peers. */

@@ -151,7 +151,7 @@ public final class WitnessServer implements AutoCloseable {
         return text.toString();
     }
 
-    private static String comparison(PeerComparisonTracker.Status peer) {
+    private static String comparison(WitnessComparisonTracker.Status peer) {
         String last = peer.lastCompared().map(at -> " last-compared " + at).orElse("");
         return peer.failingSince()
                 .map(since -> "not-compared " + peer.peer() + " since " + since + last)
@@ -159,7 +159,7 @@ public final class WitnessServer implements AutoCloseable {
     }
 
     /** Reports agreement only up to the smaller of the two sizes. */
-    private static String agreement(PeerComparisonTracker.Status peer) {
+    private static String agreement(WitnessComparisonTracker.Status peer) {
         return peer.result() instanceof SplitViewDetector.Result.Consistent(URI address, long size)
                 ? "compared " + address + " entries " + size
                 : "contradicted " + peer.peer();

@@ -2,7 +2,7 @@ package org.chancery.audit.witness;
 
 import org.chancery.ledger.witness.CheckpointPoller;
 import org.chancery.ledger.witness.AddCheckpointResponse;
-import org.chancery.ledger.witness.PeerComparisonTracker;
+import org.chancery.ledger.witness.WitnessComparisonTracker;
 import org.chancery.ledger.witness.SplitViewDetector;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,7 +55,7 @@ class WitnessMessagesTest {
                     new SplitViewDetector.Result.Unreadable(peer, "why"))) {
                 assertThat(messages.describeComparison(result)).contains("peer.example");
                 Instant since = Instant.parse("2026-11-24T01:02:03Z");
-                assertThat(messages.describeStatus(new PeerComparisonTracker().record(result, since))
+                assertThat(messages.describeStatus(new WitnessComparisonTracker().record(result, since))
                                 .contains("2026-11-24T01:02:03Z"))
                         .isEqualTo(!result.isCompared());
             }

@@ -130,7 +130,7 @@ class WitnessServerTest {
     void statusSaysSinceWhenAPeerWasNotCompared() throws Exception {
         Instant noon = Instant.parse("2026-11-24T12:00:00Z");
         URI peer = URI.create("http://peer.example");
-        PeerComparisonTracker comparisons = witness.comparisons();
+        WitnessComparisonTracker comparisons = witness.comparisons();
         comparisons.register(List.of(peer), noon.minusSeconds(5));
         assertThat(get("/status").body()).contains("\nnot-compared http://peer.example since 2026-11-24T11:59:55Z\n");
         comparisons.record(new SplitViewDetector.Result.Consistent(peer, 7), noon);

@@ -31,7 +31,7 @@ public class DraftChecksView extends AbstractDraftView {
         BackgroundTask.run(
                 "checks",
                 () -> context.workbench().checks().check(draft.actor(), draft.files()),
-                result -> content.replace(waiting, new CheckResultList(context, draft, result)),
+                result -> content.replace(waiting, new DraftFindingList(context, draft, result)),
                 error -> content.replace(waiting, failure(error)));
         return content;
     }

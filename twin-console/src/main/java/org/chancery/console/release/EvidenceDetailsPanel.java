@@ -5,7 +5,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import java.util.function.Consumer;
-import org.chancery.console.checks.CheckResultList;
+import org.chancery.console.checks.DraftFindingList;
 import org.chancery.console.scenarios.ScenarioSummaryPanel;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.BackgroundTask;
@@ -54,6 +54,6 @@ class EvidenceDetailsPanel extends Div {
     private Runnable runChecks(ModelFiles files) {
         Result result = context.workbench().checks().check(draft.actor(), files);
         Report report = context.workbench().scenarios().run(draft.actor(), files);
-        return () -> results.add(new ScenarioSummaryPanel(report), new CheckResultList(context, draft, result));
+        return () -> results.add(new ScenarioSummaryPanel(report), new DraftFindingList(context, draft, result));
     }
 }

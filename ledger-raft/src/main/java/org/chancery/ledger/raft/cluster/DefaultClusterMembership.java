@@ -152,7 +152,7 @@ public final class DefaultClusterMembership implements ClusterMembership {
         return fields;
     }
 
-    /** See {@code LogObserver.onEntry}. */
+    /** See {@code NodeAndKeyObserver.onEntry}. */
     void onEntry(byte[] publicPart) {
         if (!new String(publicPart, StandardCharsets.ISO_8859_1).contains(CHANGE_TYPE)) {
             return;

@@ -38,7 +38,7 @@ import org.chancery.ledger.raft.transport.RpcRequestCodec;
 public final class LedgerStateMachine extends DurableStateMachine {
 
     private final LogStore store;
-    private final LogObserver observer;
+    private final NodeAndKeyObserver observer;
     private final LeafDispatcher dispatcher;
     private final Function<ByteString, CompletableFuture<ByteString>> rpcHandler;
     private final Runnable leafListener;
@@ -54,7 +54,7 @@ public final class LedgerStateMachine extends DurableStateMachine {
      */
     public LedgerStateMachine(
             LogStore store,
-            LogObserver observer,
+            NodeAndKeyObserver observer,
             LeafDispatcher dispatcher,
             Function<ByteString, CompletableFuture<ByteString>> rpcHandler,
             Runnable leafListener,

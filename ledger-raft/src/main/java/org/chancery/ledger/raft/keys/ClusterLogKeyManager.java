@@ -98,14 +98,14 @@ public final class ClusterLogKeyManager {
                 .toList();
     }
 
-    /** See {@code LogObserver.onOpen}. */
+    /** See {@code NodeAndKeyObserver.onOpen}. */
     public synchronized void onOpen(LogStore store) {
         entries.open(store);
         recentEntries.clear();
         reconcile(List.of());
     }
 
-    /** See {@code LogObserver.onEntry}. */
+    /** See {@code NodeAndKeyObserver.onEntry}. */
     public void onEntry(long index, UUID id, byte[] publicPart) {
         if (entries.isKeyEntry(publicPart)) {
             entries.add(index, id, publicPart);

@@ -21,7 +21,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.raft.consensus.LogObserver;
+import org.chancery.ledger.raft.consensus.NodeAndKeyObserver;
 import org.chancery.ledger.raft.consensus.RaftVoter;
 import org.chancery.ledger.raft.transport.RpcRequestCodec;
 import org.slf4j.Logger;
@@ -55,7 +55,7 @@ public final class PeerRpc implements ClusterMessaging {
     private volatile boolean diskAvailable = true;
     private final Map<String, UnaryOperator<byte[]>> handlers = new ConcurrentHashMap<>();
 
-    private final Map<String, ShardMessaging> shards = new ConcurrentHashMap<>();
+    private final Map<String, ShardScopedMessaging> shards = new ConcurrentHashMap<>();
 
     PeerRpc(VoterSlot slot) {
         this.slot = slot;
@@ -67,12 +67,12 @@ public final class PeerRpc implements ClusterMessaging {
     }
 
     private boolean hasEngine() {
-        return ready || shards.values().stream().anyMatch(ShardMessaging::hasEngine);
+        return ready || shards.values().stream().anyMatch(ShardScopedMessaging::hasEngine);
     }
 
     /** Returns the messaging for a shard; always the same instance. */
-    public ShardMessaging forShard(String name) {
-        return shards.computeIfAbsent(name, first -> new ShardMessaging(slot, name));
+    public ShardScopedMessaging forShard(String name) {
+        return shards.computeIfAbsent(name, first -> new ShardScopedMessaging(slot, name));
     }
 
     /** @param cluster applies the cluster's membership and key changes */
@@ -81,8 +81,8 @@ public final class PeerRpc implements ClusterMessaging {
     }
 
     /** Returns the observer of membership and key changes. */
-    public LogObserver observer() {
-        return observer.<LogObserver>map(cluster -> cluster).orElse(LogObserver.NONE);
+    public NodeAndKeyObserver observer() {
+        return observer.<NodeAndKeyObserver>map(cluster -> cluster).orElse(NodeAndKeyObserver.NONE);
     }
 
     @Override

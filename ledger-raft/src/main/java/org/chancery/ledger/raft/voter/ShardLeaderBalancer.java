@@ -33,7 +33,7 @@ final class ShardLeaderBalancer implements AutoCloseable {
     private static final int BACKOFF_POLLS = 20;
 
     private final LedgerReplica replica;
-    private final ShardMessaging messaging;
+    private final ShardScopedMessaging messaging;
     private final int rank;
     private final PeerHeadPoller peerHeads;
     private final PollingThread thread;
@@ -41,7 +41,7 @@ final class ShardLeaderBalancer implements AutoCloseable {
     private int stablePolls;
 
     /** @param rank the shard's ordinal, starting at 1 */
-    ShardLeaderBalancer(LedgerReplica replica, ShardMessaging messaging, int rank) {
+    ShardLeaderBalancer(LedgerReplica replica, ShardScopedMessaging messaging, int rank) {
         this.replica = replica;
         this.messaging = messaging;
         this.rank = rank;

@@ -30,7 +30,7 @@ import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.raft.consensus.CheckpointSigner;
 import org.chancery.ledger.raft.consensus.LedgerReplica;
 import org.chancery.ledger.raft.consensus.LedgerStateMachine;
-import org.chancery.ledger.raft.consensus.LogObserver;
+import org.chancery.ledger.raft.consensus.NodeAndKeyObserver;
 import org.chancery.ledger.raft.consensus.RaftVoter;
 import org.chancery.ledger.raft.membership.RaftMembership;
 import org.chancery.ledger.raft.storage.DataFiles;
@@ -122,7 +122,7 @@ public final class SideLedgerRegistry implements AutoCloseable {
                     signed -> cosigning.ifPresent(collector -> collector.offer(signed, new LocalLogView(store))));
             LedgerStateMachine machine = new LedgerStateMachine(
                     store,
-                    LogObserver.NONE,
+                    NodeAndKeyObserver.NONE,
                     slot.dispatcher(directory.name()),
                     request -> CompletableFuture.failedFuture(
                             new IOException("peer requests must go to the main ledger's group")),

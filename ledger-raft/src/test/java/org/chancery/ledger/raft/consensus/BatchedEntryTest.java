@@ -42,7 +42,7 @@ class BatchedEntryTest {
     private LedgerStateMachine machine(LogStore store) {
         return new LedgerStateMachine(
                 store,
-                LogObserver.NONE,
+                NodeAndKeyObserver.NONE,
                 delivery,
                 query -> CompletableFuture.failedFuture(new IOException("nobody asks")),
                 () -> {},

@@ -110,7 +110,7 @@ class SnapshotDurabilityTest {
     private LedgerStateMachine machine(LogStore store) {
         return new LedgerStateMachine(
                 store,
-                LogObserver.NONE,
+                NodeAndKeyObserver.NONE,
                 new LeafDispatcher(),
                 query -> CompletableFuture.failedFuture(new IOException("no query is expected")),
                 () -> {},

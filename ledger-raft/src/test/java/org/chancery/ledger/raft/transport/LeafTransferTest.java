@@ -20,7 +20,7 @@ import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.raft.consensus.LeafDispatcher;
 import org.chancery.ledger.raft.consensus.LedgerStateMachine;
-import org.chancery.ledger.raft.consensus.LogObserver;
+import org.chancery.ledger.raft.consensus.NodeAndKeyObserver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -132,7 +132,7 @@ class LeafTransferTest {
     void syncFailureStopsTheVoterWithAnError() {
         LedgerStateMachine machine = new LedgerStateMachine(
                 follower,
-                LogObserver.NONE,
+                NodeAndKeyObserver.NONE,
                 new LeafDispatcher(),
                 query -> CompletableFuture.failedFuture(new IOException("nobody asks")),
                 () -> {},

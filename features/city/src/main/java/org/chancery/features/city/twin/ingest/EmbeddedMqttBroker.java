@@ -43,7 +43,7 @@ final class EmbeddedMqttBroker implements IngestBroker {
     private static final int MAX_CONNECTIONS_PER_LOGIN = 4;
 
     /** The dependencies shared by all connections. */
-    record Dependencies(DeviceKeyCache keys, IngestQueue queue, FaultAggregator faults, InstantSource clock) {}
+    record Dependencies(DeviceKeyCache keys, IngestQueue queue, DeviceFaultThrottle faults, InstantSource clock) {}
 
     private final Dependencies dependencies;
     private final Identity identity;

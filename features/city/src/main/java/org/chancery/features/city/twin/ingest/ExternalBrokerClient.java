@@ -38,7 +38,7 @@ final class ExternalBrokerClient implements IngestBroker {
 
     private final MqttClientSettings settings;
     private final IngestQueue queue;
-    private final FaultAggregator faults;
+    private final DeviceFaultThrottle faults;
     private final InstantSource clock;
 
     /** Null while suspended. */
@@ -49,7 +49,7 @@ final class ExternalBrokerClient implements IngestBroker {
     private long nextAttemptNanos = System.nanoTime();
     private volatile boolean failureLogged;
 
-    ExternalBrokerClient(IngestConfig.External config, IngestQueue queue, FaultAggregator faults, InstantSource clock) {
+    ExternalBrokerClient(IngestConfig.External config, IngestQueue queue, DeviceFaultThrottle faults, InstantSource clock) {
         this.settings = new MqttClientSettings(
                 config.host(),
                 config.port(),

@@ -34,7 +34,7 @@ final class InProcessGateway implements DeviceUplink {
     private final String name;
     private final MqttClientSettings settings;
     private final Map<String, DeviceKey> keys;
-    private final DeviceCommandHandler commandHandler;
+    private final DeviceCommandReceiver commandHandler;
     private final Map<String, DeviceMessage> lastMessages = new HashMap<>();
     private final Object connectionLock = new Object();
     private final ScheduledExecutorService executor = DaemonThreads.scheduler("twin-gateway");
@@ -49,7 +49,7 @@ final class InProcessGateway implements DeviceUplink {
         this.name = name;
         this.settings = settings;
         this.keys = keys;
-        this.commandHandler = new DeviceCommandHandler(keys, clock, line -> publish(client, line.getBytes(UTF_8)));
+        this.commandHandler = new DeviceCommandReceiver(keys, clock, line -> publish(client, line.getBytes(UTF_8)));
         connect();
         executor.scheduleWithFixedDelay(
                 this::connect, 1, 1, TimeUnit.SECONDS); // stay connected for commands, even while idle

@@ -16,7 +16,7 @@ import org.chancery.features.city.twin.ingest.IngestQueue.Delivery;
  * is discarded and rebuilt from the read model, as on any other node. Not thread-safe.
  */
 record IngestLeaderState(
-        DeviceKeyCache keys, FaultAggregator faults, ReportProcessor reports, DeviceCommandTracker commands) {
+        DeviceKeyCache keys, DeviceFaultThrottle faults, ReportProcessor reports, DeviceCommandTracker commands) {
 
     /** Converts publishes to readings and the events derived from them. */
     List<TwinEvent> process(List<Delivery> deliveries) {

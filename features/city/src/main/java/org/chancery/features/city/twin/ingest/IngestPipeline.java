@@ -54,7 +54,7 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
     private final TwinReadModel readModel;
     private final Clock clock;
     private final IngestQueue queue;
-    private final FaultAggregator faults;
+    private final DeviceFaultThrottle faults;
     private final DeviceKeyCache keys;
     private final IngestBroker broker;
     private final Queue<Request> commandRequests = new ConcurrentLinkedQueue<>();
@@ -98,7 +98,7 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
         this.readModel = readModel;
         this.clock = clock;
         queue = new IngestQueue(config.capacity());
-        faults = new FaultAggregator(clock, System::nanoTime);
+        faults = new DeviceFaultThrottle(clock, System::nanoTime);
         keys = new DeviceKeyCache(devices, this::disconnect);
         broker = switch (config.broker()) {
             case IngestConfig.Embedded embedded ->

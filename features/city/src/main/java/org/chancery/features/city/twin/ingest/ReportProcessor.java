@@ -27,16 +27,16 @@ final class ReportProcessor {
     private static final int MAX_TEXT_LENGTH = 200;
 
     private final TwinReadModel readModel;
-    private final FaultAggregator faults;
-    private final ClockSkewDetector skewDetector;
+    private final DeviceFaultThrottle faults;
+    private final DeviceClockSkewDetector skewDetector;
     private final SequenceTracker sequences;
     private final ReadingQualityAssessor assessor;
     private final Map<String, Set<String>> attributes = new HashMap<>();
 
-    ReportProcessor(TwinReadModel readModel, FaultAggregator faults, IngestConfig config) {
+    ReportProcessor(TwinReadModel readModel, DeviceFaultThrottle faults, IngestConfig config) {
         this.readModel = readModel;
         this.faults = faults;
-        this.skewDetector = new ClockSkewDetector(config.skew());
+        this.skewDetector = new DeviceClockSkewDetector(config.skew());
         this.sequences = new SequenceTracker(
                 readModel,
                 faults,

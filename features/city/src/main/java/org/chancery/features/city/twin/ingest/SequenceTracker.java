@@ -42,12 +42,12 @@ final class SequenceTracker {
     }
 
     private final TwinReadModel readModel;
-    private final FaultAggregator faults;
+    private final DeviceFaultThrottle faults;
     private final IngestFault.Kind duplicateKind;
     private final Map<String, DeviceState> states = new HashMap<>();
 
     /** @param duplicateKind the fault kind for a duplicate that a lost acknowledgement cannot explain */
-    SequenceTracker(TwinReadModel readModel, FaultAggregator faults, IngestFault.Kind duplicateKind) {
+    SequenceTracker(TwinReadModel readModel, DeviceFaultThrottle faults, IngestFault.Kind duplicateKind) {
         this.readModel = readModel;
         this.faults = faults;
         this.duplicateKind = duplicateKind;

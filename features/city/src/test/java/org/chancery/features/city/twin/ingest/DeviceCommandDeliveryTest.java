@@ -112,7 +112,7 @@ class DeviceCommandDeliveryTest {
     @Test
     void nextLeaderContinuesWithAnOrderAndTheDeviceCarriesItOutOnce() {
         List<Mqtt5AsyncClient> clients = new CopyOnWriteArrayList<>();
-        DeviceCommandHandler signal = new DeviceCommandHandler(
+        DeviceCommandReceiver signal = new DeviceCommandReceiver(
                 fixture.keys, fixture.clock, line -> IngestFixture.publish(clients.getLast(), GATEWAY, line));
         signal.setActuator(acceptingActuator);
         listen(clients, signal);
@@ -148,7 +148,7 @@ class DeviceCommandDeliveryTest {
     @Test
     void deviceCarriesOutNoOrderThatIsOldAlteredOrLate() {
         List<String> answers = new ArrayList<>();
-        DeviceCommandHandler signal = new DeviceCommandHandler(fixture.keys, fixture.clock, answers::add);
+        DeviceCommandReceiver signal = new DeviceCommandReceiver(fixture.keys, fixture.clock, answers::add);
         signal.setActuator(acceptingActuator);
         Instant later = fixture.clock.instant().plus(TIMEOUT);
 
@@ -176,7 +176,7 @@ class DeviceCommandDeliveryTest {
                 .sign(fixture.keys.get(SIGNAL));
     }
 
-    private void listen(List<Mqtt5AsyncClient> clients, DeviceCommandHandler signal) {
+    private void listen(List<Mqtt5AsyncClient> clients, DeviceCommandReceiver signal) {
         clients.add(fixture.connect(GATEWAY));
         clients.getLast()
                 .subscribeWith()

@@ -37,7 +37,7 @@ public final class FakeRoadsideGateway implements AutoCloseable {
     private final Deque<String> unacknowledged = new ArrayDeque<>();
     private final Queue<String> commands = new ConcurrentLinkedQueue<>();
     private final List<BrokerEndpoint> endpoints;
-    private final DeviceCommandHandler commandHandler;
+    private final DeviceCommandReceiver commandHandler;
 
     private Set<String> unreachable = Set.of();
     private Mqtt5AsyncClient client;
@@ -52,7 +52,7 @@ public final class FakeRoadsideGateway implements AutoCloseable {
             DeviceUplink.Actuator actuator) {
         this.endpoints = endpoints;
         issued.forEach((id, key) -> keys.put(id, new DeviceKey(key)));
-        commandHandler = new DeviceCommandHandler(keys, clock, unacknowledged::add);
+        commandHandler = new DeviceCommandReceiver(keys, clock, unacknowledged::add);
         commandHandler.setActuator(actuator);
     }
 

@@ -15,12 +15,12 @@ import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinReadModel;
 
 /** Shows one reading and offers a proof that a third party can verify independently. */
-class ReadingPanel extends CityDetailPanel {
+class ReadingProofPanel extends CityDetailPanel {
 
     private final DiffingContainer content = new DiffingContainer("city-part");
     private transient Optional<TwinReadModel.Proof> proof = Optional.empty();
 
-    ReadingPanel(CityContext context) {
+    ReadingProofPanel(CityContext context) {
         super(context);
         add(content);
     }

@@ -29,7 +29,7 @@ import org.chancery.engine.ModelCheckService.Result;
  * Shows whether a draft can be released, then its findings by file, errors first, each linked to its element in the
  * editor. The {@code data-found} attribute is {@code errors}, {@code warnings} or {@code none}.
  */
-public class CheckResultList extends Div {
+public class DraftFindingList extends Div {
 
     /** A malicious file can have tens of thousands of findings. */
     private static final int MAX_PER_FILE = 200;
@@ -41,7 +41,7 @@ public class CheckResultList extends Div {
     private final transient Map<String, String> texts;
 
     /** @param result the check result for the draft's current files */
-    public CheckResultList(WorkbenchContext context, DraftSession draft, Result result) {
+    public DraftFindingList(WorkbenchContext context, DraftSession draft, Result result) {
         this.context = context;
         this.draft = draft;
         this.texts = draft.texts(getLocale());

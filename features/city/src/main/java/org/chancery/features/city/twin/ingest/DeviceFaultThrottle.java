@@ -17,7 +17,7 @@ import org.chancery.features.city.twin.IngestFault;
  * bounded number of devices; the rest follow as totals. The window uses system time, because it protects the machine.
  * Thread-safe.
  */
-final class FaultAggregator {
+final class DeviceFaultThrottle {
 
     static final Duration WINDOW = Duration.ofSeconds(10);
     static final int MAX_ATTRIBUTED = 200;
@@ -31,7 +31,7 @@ final class FaultAggregator {
     private final Set<Key> emitted = new HashSet<>();
     private long windowStart;
 
-    FaultAggregator(InstantSource clock, LongSupplier nanos) {
+    DeviceFaultThrottle(InstantSource clock, LongSupplier nanos) {
         this.clock = clock;
         this.nanos = nanos;
         this.windowStart = nanos.getAsLong();

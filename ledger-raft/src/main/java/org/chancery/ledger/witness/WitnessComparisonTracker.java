@@ -13,7 +13,7 @@ import java.util.Optional;
  * Tracks the comparison status of each peer witness. A peer that cannot be compared never counts as agreeing, and the
  * start of the failure is recorded. Thread-safe.
  */
-public final class PeerComparisonTracker {
+public final class WitnessComparisonTracker {
 
     private final Map<URI, Status> peers = new LinkedHashMap<>();
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Tracks the replay of one case and the entries that belong to it. */
-final class CaseTracker {
+final class CaseReplayTracker {
 
     private final String name;
     private final CaseReplayer replay;
@@ -17,7 +17,7 @@ final class CaseTracker {
     private int entries;
     private long steps;
 
-    CaseTracker(String name, CaseReplayer replay, DeploymentTracker deployments, LedgerTimeTracker times) {
+    CaseReplayTracker(String name, CaseReplayer replay, DeploymentTracker deployments, LedgerTimeTracker times) {
         this.name = name;
         this.replay = replay;
         this.deployments = deployments;

@@ -12,7 +12,7 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.raft.consensus.LedgerReplica;
 
 /** Cluster messaging scoped to one shard, with the shard's leader and its own topic namespace. */
-public final class ShardMessaging implements ClusterMessaging {
+public final class ShardScopedMessaging implements ClusterMessaging {
 
     private static final String READY_TOPIC = "ready";
     private static final byte[] YES = {1};
@@ -23,7 +23,7 @@ public final class ShardMessaging implements ClusterMessaging {
     private final LeadershipVerifier leadership;
     private volatile boolean engineReady;
 
-    ShardMessaging(VoterSlot slot, String name) {
+    ShardScopedMessaging(VoterSlot slot, String name) {
         this.slot = slot;
         this.name = name;
         this.leadership = new LeadershipVerifier(this, this::group, PeerRpc.EXECUTOR);

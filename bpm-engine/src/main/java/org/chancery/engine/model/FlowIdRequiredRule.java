@@ -7,7 +7,7 @@ import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
 /** Requires every sequence flow to have an id, which records use to identify the flows taken. */
-final class FlowIdRule implements ModelRule.ElementRule {
+final class FlowIdRequiredRule implements ModelRule.ElementRule {
 
     @Override
     public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element element) {

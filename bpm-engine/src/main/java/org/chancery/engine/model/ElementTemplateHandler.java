@@ -11,13 +11,13 @@ import org.chancery.engine.SlaPolicy;
  * The built-in service task handler behind an element template, configured by the task's extension properties.
  * Templates let an analyst build a complete service without code.
  */
-public sealed interface TemplateHandler extends ServiceTaskHandler {
+public sealed interface ElementTemplateHandler extends ServiceTaskHandler {
 
     /** The names by which models call them. */
     Set<String> NAMES = Set.of(Issue.NAME, Notify.NAME, StartClock.NAME);
 
     /** Issues the next number of a register and records it for the case. */
-    record Issue(String register, String prefix, String numberIn) implements TemplateHandler {
+    record Issue(String register, String prefix, String numberIn) implements ElementTemplateHandler {
 
         static final String NAME = "issue";
 
@@ -42,7 +42,7 @@ public sealed interface TemplateHandler extends ServiceTaskHandler {
     }
 
     /** Sets the public status of the case, which notifies the applicant. */
-    record Notify(Status status) implements TemplateHandler {
+    record Notify(Status status) implements ElementTemplateHandler {
 
         static final String NAME = "notify";
 
@@ -58,7 +58,7 @@ public sealed interface TemplateHandler extends ServiceTaskHandler {
     }
 
     /** Starts the legal clock. Repeating the step does not restart it. */
-    record StartClock(SlaPolicy limits) implements TemplateHandler {
+    record StartClock(SlaPolicy limits) implements ElementTemplateHandler {
 
         static final String NAME = "startLegalClock";
 

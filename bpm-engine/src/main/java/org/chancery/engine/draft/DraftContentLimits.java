@@ -8,7 +8,7 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;
 
 /** Enforces limits on draft content, because every voter stores it permanently. */
-final class DraftValidator {
+final class DraftContentLimits {
 
     static final int MAX_OPEN_DRAFTS = 200;
     static final int MAX_REVISIONS = 5_000;
@@ -21,7 +21,7 @@ final class DraftValidator {
 
     private static final Pattern SERVICE = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_.-]{0,99}");
 
-    private DraftValidator() {}
+    private DraftContentLimits() {}
 
     static void validateFiles(ModelFiles files) {
         requireAtMost(files.texts().size(), DraftService.MAX_FILES, "workbench.too-many-files");

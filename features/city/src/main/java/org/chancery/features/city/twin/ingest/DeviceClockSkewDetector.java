@@ -14,7 +14,7 @@ import org.chancery.features.city.twin.ingest.DeviceKeyCache.EnrolledDevice;
  * twin caused it or the device has shown a correct clock. Rules ignore the readings in both cases. Not thread-safe;
  * valid only while this node leads.
  */
-final class ClockSkewDetector {
+final class DeviceClockSkewDetector {
 
     /** The time and sequence number at which a device's clock was correct. */
     private record ClockCheck(Instant time, long sequence) {}
@@ -27,7 +27,7 @@ final class ClockSkewDetector {
 
     private Instant delayedUntil = Instant.EPOCH;
 
-    ClockSkewDetector(Duration skew) {
+    DeviceClockSkewDetector(Duration skew) {
         this.skew = skew;
     }
 

@@ -10,14 +10,14 @@ import org.chancery.ledger.CommittedValue.PersonalField;
 import org.chancery.ledger.Salt;
 
 /** Formats and parses the receipt line for a committed value: a canonical JSON (RFC 8785) object. */
-final class CommittedValueCodec {
+final class ReceiptValueCodec {
 
     private static final Set<String> WITHHELD = Set.of("name", "transition");
     private static final Set<String> DISCLOSED = Set.of("name", "salt", "transition", "value");
     private static final Set<String> PERSONAL = Set.of("name", "personal", "salt", "transition", "value");
     private static final Set<String> PERSONAL_FIELDS = Set.of("case", "salt", "text");
 
-    private CommittedValueCodec() {}
+    private ReceiptValueCodec() {}
 
     static String render(CommittedValue value) {
         StringBuilder line = new StringBuilder("{\"name\":").append(StrictJson.quote(value.name()));
@@ -42,7 +42,7 @@ final class CommittedValueCodec {
     /** @return empty unless the line is exactly as {@link #render} writes it */
     static Optional<CommittedValue> parse(String line) {
         return StrictJson.parseObject(line)
-                .flatMap(CommittedValueCodec::parseValue)
+                .flatMap(ReceiptValueCodec::parseValue)
                 .filter(value -> render(value).equals(line));
     }
 

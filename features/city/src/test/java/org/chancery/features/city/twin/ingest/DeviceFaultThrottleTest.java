@@ -10,10 +10,10 @@ import java.util.Map;
 import org.chancery.features.city.twin.IngestFault;
 import org.junit.jupiter.api.Test;
 
-class FaultAggregatorTest {
+class DeviceFaultThrottleTest {
 
     private long nanos;
-    private final FaultAggregator faults = new FaultAggregator(InstantSource.fixed(Instant.EPOCH), () -> nanos);
+    private final DeviceFaultThrottle faults = new DeviceFaultThrottle(InstantSource.fixed(Instant.EPOCH), () -> nanos);
 
     @Test
     void floodIsReportedInFewEventsThatAddUpToAllOfIt() {
@@ -24,12 +24,12 @@ class FaultAggregatorTest {
                 emitted.addAll(faults.drainDue());
             }
         }
-        assertThat(emitted).hasSize(FaultAggregator.MAX_ATTRIBUTED + 1);
+        assertThat(emitted).hasSize(DeviceFaultThrottle.MAX_ATTRIBUTED + 1);
 
-        nanos += FaultAggregator.WINDOW.toNanos();
+        nanos += DeviceFaultThrottle.WINDOW.toNanos();
         emitted.addAll(faults.drainDue());
 
-        assertThat(emitted).hasSize(2 * (FaultAggregator.MAX_ATTRIBUTED + 1));
+        assertThat(emitted).hasSize(2 * (DeviceFaultThrottle.MAX_ATTRIBUTED + 1));
         assertThat(emitted.stream().mapToLong(IngestFault::count).sum()).isEqualTo(50_000);
         assertThat(emitted)
                 .as("a sum is shown to all, and so names nobody's household")

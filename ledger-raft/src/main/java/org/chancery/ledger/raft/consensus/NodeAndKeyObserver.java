@@ -6,10 +6,10 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.LogStore;
 
 /** Receives from the ledger's state machine, in log order, the events that may affect cluster nodes and keys. */
-public interface LogObserver {
+public interface NodeAndKeyObserver {
 
     /** A no-op observer, for groups without membership changes of their own. */
-    LogObserver NONE = new LogObserver() {
+    NodeAndKeyObserver NONE = new NodeAndKeyObserver() {
         @Override
         public void onOpen(LogStore store) {}
 

@@ -13,9 +13,9 @@ import org.slf4j.LoggerFactory;
  * Handles commands on the device side. Applies an authentic command if its number is the highest so far, and repeats
  * the response whenever the latest command is resent. Not thread-safe.
  */
-final class DeviceCommandHandler {
+final class DeviceCommandReceiver {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DeviceCommandHandler.class);
+    private static final Logger LOG = LoggerFactory.getLogger(DeviceCommandReceiver.class);
 
     private record Result(long number, Optional<String> rejection) {}
 
@@ -27,7 +27,7 @@ final class DeviceCommandHandler {
     /** Null until an actuator is set. Until then, commands are ignored and the twin resends them. */
     private volatile Actuator actuator;
 
-    DeviceCommandHandler(Map<String, DeviceKey> keys, InstantSource clock, Consumer<String> uplink) {
+    DeviceCommandReceiver(Map<String, DeviceKey> keys, InstantSource clock, Consumer<String> uplink) {
         this.keys = keys;
         this.clock = clock;
         this.uplink = uplink;
