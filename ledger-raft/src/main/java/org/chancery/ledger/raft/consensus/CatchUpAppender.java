@@ -78,6 +78,11 @@ public final class CatchUpAppender extends GrpcLogAppender {
     public long getNextIndexForInconsistency(long requestFirst, long replyNext) {
         if (replyNext <= getFollower().getMatchIndex() && !mayBeStaleRejection(requestFirst)) {
             rewindTo(replyNext);
+        } else if (requestFirst != RaftLog.INVALID_LOG_INDEX && replyNext > requestFirst) {
+            // The follower already has these entries, as happens after a rewind for a stale rejection. It never
+            // acknowledges them again, so an idle leader would not hand over to it. The limit keeps this safe: it
+            // cannot cause a commit.
+            getFollower().updateMatchIndex(Math.min(replyNext - 1, getRaftLog().getLastCommittedIndex()));
         }
         return super.getNextIndexForInconsistency(requestFirst, replyNext);
     }

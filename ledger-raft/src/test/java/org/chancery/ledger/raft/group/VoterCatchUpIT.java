@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.TreeHead;
@@ -101,6 +102,23 @@ class VoterCatchUpIT {
             group.stop("voter-2");
             VoterGroupFixture.appendWithRetry(group.ledger());
             assertThat(group.ledger().head().size()).isEqualTo(122);
+        }
+    }
+
+    /** A leader hands over only to a follower that it knows to be up to date, and a standalone node waits for that. */
+    @Test
+    void idleLeaderLearnsAgainWhatAFollowerHasAfterALateRejection() throws ReflectiveOperationException {
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
+            VoterGroupFixture.appendWithRetry(group.ledger(), 5);
+            CatchUpAppender appender = appenderTo("voter-3", group);
+            FollowerInfo follower = appender.getFollower();
+            RaftLog log = appender.getRaftLog();
+            VoterGroupFixture.await("all entries committed", () -> follower.getCommitIndex() == log.getNextIndex() - 1);
+
+            // Simulates the reply to a heartbeat that the follower received while its log was empty.
+            follower.setNextIndex(appender.getNextIndexForInconsistency(RaftLog.INVALID_LOG_INDEX, 0));
+
+            VoterGroupFixture.await("all entries matched", () -> follower.getMatchIndex() == log.getNextIndex() - 1);
         }
     }
 
