@@ -126,7 +126,17 @@ class ConsoleConfiguration {
             SlaPanelFactory slaPanels,
             UiChangeBroadcaster broadcaster,
             List<ConsoleModule> modules) {
-        return new TaskPanelFactory(engine, modelTexts, errorMessages, displayNames, texts, time, documentPanels, slaPanels, broadcaster, modules);
+        return new TaskPanelFactory(
+                engine,
+                modelTexts,
+                errorMessages,
+                displayNames,
+                texts,
+                time,
+                documentPanels,
+                slaPanels,
+                broadcaster,
+                modules);
     }
 
     @Bean

@@ -1,6 +1,5 @@
 package org.chancery;
 
-import org.chancery.audit.conformance.ConformanceService;
 import com.vaadin.flow.component.html.H2;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.security.ReadConsistencyFilter;
 import org.chancery.console.shell.MessageBundles;
@@ -92,7 +92,8 @@ class NodeConfiguration {
 
     /** @param validatedConfig injected only so that configuration errors are reported before a voter starts */
     @Bean
-    LedgerNode ledgerNode(DataDirectory dataDirectory, ChanceryProperties properties, EngineConfig validatedConfig, DiskSpace disk) {
+    LedgerNode ledgerNode(
+            DataDirectory dataDirectory, ChanceryProperties properties, EngineConfig validatedConfig, DiskSpace disk) {
         return start(dataDirectory, properties, disk);
     }
 
@@ -168,7 +169,8 @@ class NodeConfiguration {
     }
 
     @Bean
-    ShardedEngine engine(LedgerNode ledgerNode, EngineConfig config, DataDirectory dataDirectory, ChanceryProperties properties) {
+    ShardedEngine engine(
+            LedgerNode ledgerNode, EngineConfig config, DataDirectory dataDirectory, ChanceryProperties properties) {
         EngineConfig named = config.withNodeId(nodeName(ledgerNode.ledger()));
         EngineConfig signing = recordKey(dataDirectory.path(), named.nodeId(), properties.signatures())
                 .map(named::withRecordKey)

@@ -68,8 +68,7 @@ public interface DocumentService {
      * @throws EngineException.AlreadyDone if the user has already attached an identical document
      */
     @Command("documents.attach")
-    String attachAbout(
-            Actor actor, @RouteByCase String caseNumber, String name, byte[] content, Set<String> about);
+    String attachAbout(Actor actor, @RouteByCase String caseNumber, String name, byte[] content, Set<String> about);
 
     /** Attaches a document that is about all parties of the case. */
     default String attach(Actor actor, String caseNumber, String name, byte[] content) {
@@ -228,8 +227,7 @@ public interface DocumentService {
      * @param by person id
      * @param unread whether it mentions the user and is not marked as read
      */
-    record Comment(
-            String id, State state, String text, String by, String organisation, Instant at, boolean unread) {}
+    record Comment(String id, State state, String text, String by, String organisation, Instant at, boolean unread) {}
 
     /**
      * A comment that mentions the user.

@@ -48,8 +48,7 @@ public interface ErasureService {
      *     list the {@code cases}
      */
     @Command("erasures.request")
-    String request(
-            Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds);
+    String request(Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds);
 
     /** Withdraws a request (as its requester) or declines it (as a data officer who is not the applicant). */
     @Command("erasures.decline")
@@ -128,8 +127,7 @@ public interface ErasureService {
      * @param fields the fields encrypted with that key. List entries show their distinguishing values, except numbers
      *     as long as telephone or identity numbers; all other values are hidden
      */
-    record DataSubject(
-            String id, boolean applicant, boolean former, boolean erased, List<CaseService.Field> fields) {}
+    record DataSubject(String id, boolean applicant, boolean former, boolean erased, List<CaseService.Field> fields) {}
 
     /**
      * A document or comment that an erasure may affect.

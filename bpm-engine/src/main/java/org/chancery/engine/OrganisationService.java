@@ -109,8 +109,7 @@ public interface OrganisationService {
      * @param groups the candidate groups whose tasks it handles
      * @param jurisdictions a subset of the department's; empty for all of them
      */
-    record Position(
-            String code, String department, String name, Set<String> groups, Set<String> jurisdictions) {}
+    record Position(String code, String department, String name, Set<String> groups, Set<String> jurisdictions) {}
 
     /**
      * @param account the last recorded account data
@@ -118,8 +117,7 @@ public interface OrganisationService {
      * @param groups the candidate groups allowed by both account and position
      * @param jurisdictions the jurisdictions the member is restricted to; empty for all
      */
-    record Member(
-            Actor account, String position, boolean onDuty, Set<String> groups, Set<String> jurisdictions) {
+    record Member(Actor account, String position, boolean onDuty, Set<String> groups, Set<String> jurisdictions) {
 
         public String personId() {
             return account.personId();

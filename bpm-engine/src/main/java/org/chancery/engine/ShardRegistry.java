@@ -29,8 +29,7 @@ public interface ShardRegistry {
      * @param engine the shard's own engine, which callers must not close; empty until it has started
      * @param startupError for operators: the reason the last start failed; starts are retried indefinitely
      */
-    record Shard(
-            String name, List<String> jurisdictions, Optional<Engine> engine, Optional<String> startupError) {
+    record Shard(String name, List<String> jurisdictions, Optional<Engine> engine, Optional<String> startupError) {
 
         public Shard {
             jurisdictions = List.copyOf(jurisdictions);

@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.audit.StructuredMessage;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseCertificationService.Finding;
 import org.chancery.engine.CaseCertificationService.FindingRef;
@@ -31,8 +33,6 @@ import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.CheckerFailure;
-import org.chancery.audit.conformance.ConformanceChecker;
-import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -313,7 +313,8 @@ class CaseCertificationServiceTest {
         certifications.propose(ADMIN, number, location, "“引号”与反斜杠 \\ 也在其中，逐字记录。");
         certifications.propose(ADMIN, number, location, REASON);
         assertInvalidReason(
-                "deviation.duplicate-reason", () -> certifications.propose(AUDITOR, number, location, " " + REASON + " "));
+                "deviation.duplicate-reason",
+                () -> certifications.propose(AUDITOR, number, location, " " + REASON + " "));
         checkNewLeaves();
         assertThat(unrecordedFindings().getFirst().proposals())
                 .extracting(CaseCertificationService.Proposal::reason)

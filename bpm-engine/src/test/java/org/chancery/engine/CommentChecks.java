@@ -52,7 +52,8 @@ abstract class CommentChecks extends AbstractCaseDocumentChecks {
         assertRejected(
                 "document.staff-only", () -> documentService.setInternalStatus(applicant, number, InternalStatus.NONE));
         assertRejected(
-                "document.mention-outsider", () -> documentService.comment(AMR_LI, number, "hello", List.of(applicant)));
+                "document.mention-outsider",
+                () -> documentService.comment(AMR_LI, number, "hello", List.of(applicant)));
         assertRejected(
                 "document.mention-outsider", () -> documentService.comment(AMR_LI, number, "hello", List.of(TAX_ZHAO)));
         assertRejected("document.comment-length", () -> documentService.comment(AMR_LI, number, " ", List.of()));

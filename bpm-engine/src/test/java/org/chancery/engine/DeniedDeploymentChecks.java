@@ -33,7 +33,8 @@ abstract class DeniedDeploymentChecks extends AbstractReleaseChecks {
         Instant start = clock.instant();
 
         for (int again = 0; again < 3; again++) {
-            assertRejected("release.approval-required", () -> engine.models().deploy(ADMIN, "alone", files.resources()));
+            assertRejected(
+                    "release.approval-required", () -> engine.models().deploy(ADMIN, "alone", files.resources()));
             assertRejected(
                     "model.deploy-not-permitted", () -> engine.models().deploy(AMR_LI, "alone", files.resources()));
             assertRejected(

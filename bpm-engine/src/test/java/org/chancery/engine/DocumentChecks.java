@@ -36,7 +36,8 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
         byte[] large = pdf("large", MAX_DOCUMENT_BYTES);
         String id = documentService.attach(applicant, number, "C:\\scans\\lease.exe", large);
         documentService.attach(AMR_LI, number, "copy.PDF", large);
-        assertRejected("document.attached-already", () -> documentService.attach(applicant, number, "again.pdf", large));
+        assertRejected(
+                "document.attached-already", () -> documentService.attach(applicant, number, "again.pdf", large));
         assertThat(countRows("CH_CONTENT", "CASE_NUMBER_", number)).as("parts").isEqualTo(2);
 
         fixture.restartWithoutDatabase();
@@ -68,7 +69,8 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
                 "document.wrong-type",
                 () -> documentService.attach(applicant, number, "a.jpg", new byte[] {-1, -40, -1, 0}));
         assertRejected("document.infected", () -> documentService.attach(applicant, number, "a.pdf", pdf("worm", 50)));
-        assertRejected("document.not-scanned", () -> documentService.attach(applicant, number, "a.pdf", pdf("hangs", 50)));
+        assertRejected(
+                "document.not-scanned", () -> documentService.attach(applicant, number, "a.pdf", pdf("hangs", 50)));
         assertRejected("document.staff-only", () -> documentService.attach(AUDITOR, number, "a.pdf", PDF));
         assertRejected("not-found", () -> documentService.attach(TAX_ZHAO, number, "a.pdf", PDF));
         assertRejected("not-found", () -> documentService.documentSet(OTHER_APPLICANT, number));

@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.engine.DocumentService.Type;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.audit.conformance.ConformanceChecker;
 
 /** A gated node with low document limits and a virus scanner. */
 public final class DocumentFixture implements AutoCloseable {

@@ -45,9 +45,10 @@ class EngineArchitectureTest {
     @ArchTest
     static final ArchRule onlyLedgerApiIsUsed = noClasses()
             .should()
-            .dependOnClassesThat(resideInAnyPackage("org.chancery.ledger.*..", "..audit.attestation..", "..audit.witness..")
-                    .and(resideOutsideOfPackage("org.chancery.ledger.proof"))
-                    .and(not(type(AnchorVerifier.class))));
+            .dependOnClassesThat(
+                    resideInAnyPackage("org.chancery.ledger.*..", "..audit.attestation..", "..audit.witness..")
+                            .and(resideOutsideOfPackage("org.chancery.ledger.proof"))
+                            .and(not(type(AnchorVerifier.class))));
 
     @ArchTest
     static final ArchRule otherModulesAreNotImported = noClasses()

@@ -34,7 +34,9 @@ final class FakeNotificationChannels implements AutoCloseable {
                 sent.add(message);
                 return switch (message.to().address().split("@")[0]) {
                     case "busy" ->
-                        sentMessages(message.notification().caseNumber()).size() < 2 ? Outcome.RETRY_LATER : Outcome.SENT;
+                        sentMessages(message.notification().caseNumber()).size() < 2
+                                ? Outcome.RETRY_LATER
+                                : Outcome.SENT;
                     case "nobody" -> Outcome.REFUSED;
                     case "broken" ->
                         throw new IllegalStateException(message.to().address());

@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.audit.conformance.ConformanceService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -8,17 +7,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.chancery.audit.attestation.ConformanceStatementFactory;
 import org.chancery.audit.conformance.CertificationStatus;
-import org.chancery.ledger.CheckerFailure;
-import org.chancery.ledger.Checkpoint;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.audit.conformance.ConformanceStatement;
+import org.chancery.ledger.CheckerFailure;
+import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
-import org.chancery.audit.attestation.ConformanceStatementFactory;
 
 /** Witnesses whose signatures and statements are set by the test. */
 final class FakeWitnesses implements WitnessService, ConformanceService {

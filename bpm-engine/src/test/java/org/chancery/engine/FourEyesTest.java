@@ -126,7 +126,8 @@ class FourEyesTest {
         fixture.assertRejected(
                 "task.four-eyes", () -> ActorContext.runAs(AMR_LI, () -> taskService.claim(task, "p-li")));
         fixture.assertRejected(
-                "task.assignee-four-eyes", () -> ActorContext.runAs(ADMIN, () -> taskService.setAssignee(task, "p-li")));
+                "task.assignee-four-eyes",
+                () -> ActorContext.runAs(ADMIN, () -> taskService.setAssignee(task, "p-li")));
         taskService.setAssignee(task, "p-li"); // without an actor
         fixture.assertRejected("task.four-eyes", () -> ActorContext.runAs(AMR_LI, () -> taskService.complete(task)));
         fixture.assertRejected("task.no-actor", () -> taskService.complete(task));

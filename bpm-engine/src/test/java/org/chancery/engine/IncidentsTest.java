@@ -243,8 +243,8 @@ class IncidentsTest {
     void unreadableNoteDoesNotHideItsCause() {
         createStuckCases(1);
         fixture.operations().saveNote(OPERATOR, causes().getFirst().id(), "The post office is being asked");
-        fixture.inTransaction(
-                connection -> Jdbc.update(connection, "update CH_INCIDENT_NOTE set CIPHERTEXT_ = ?", (Object) new byte[1]));
+        fixture.inTransaction(connection ->
+                Jdbc.update(connection, "update CH_INCIDENT_NOTE set CIPHERTEXT_ = ?", (Object) new byte[1]));
         assertThat(causes()).extracting(Cause::note).containsExactly(Optional.empty());
     }
 

@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.audit.conformance.ConformanceService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.LicenceNodeFixture.awaitCondition;
 import static org.chancery.engine.ShardedNodeFixture.EAST;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.LogOnlyNode;
 import org.chancery.engine.node.ShardedEngine;

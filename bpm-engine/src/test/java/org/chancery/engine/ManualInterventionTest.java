@@ -419,7 +419,8 @@ class ManualInterventionTest {
         String number = fixture.submitAndRunJobs();
         fixture.complete(both, number);
         fixture.assertRejected(
-                "task.four-eyes-modification", () -> operations.editVariable(both, number, "company", "天山乳业", "昆仑", REASON));
+                "task.four-eyes-modification",
+                () -> operations.editVariable(both, number, "company", "天山乳业", "昆仑", REASON));
         fixture.assertRejected(
                 "task.four-eyes-modification", () -> operations.restart(both, number, List.of("confirm"), REASON));
 

@@ -252,7 +252,8 @@ class NotificationServiceTest {
             all.markRead(applicant, Set.of(there + ".1"));
             assertThat(all.unreadCount(applicant)).isOne();
             Contact other = new Contact("mail", "moved@example.org", "en");
-            assertThatThrownBy(() -> all.replicateContact(applicant, other)).hasMessageContaining("notification.no-code");
+            assertThatThrownBy(() -> all.replicateContact(applicant, other))
+                    .hasMessageContaining("notification.no-code");
             channels.registerContact(all, applicant, other);
             assertThat(all.contacts(applicant)).as("in both shards").containsExactly(other);
             all.unsubscribe(applicant, "mail");

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
@@ -22,7 +23,6 @@ import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.audit.conformance.ConformanceChecker;
 
 /**
  * A node with an adjustable clock and two services, for notification and rating tests. A permit is promised within one

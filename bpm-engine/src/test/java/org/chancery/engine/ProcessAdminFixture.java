@@ -18,6 +18,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.engine.ProcessAdminService.Batch;
 import org.chancery.engine.ProcessAdminService.DryRun;
 import org.chancery.engine.ProcessAdminService.Reason;
@@ -26,8 +28,6 @@ import org.chancery.engine.ProcessAdminService.State;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.audit.conformance.ConformanceChecker;
-import org.chancery.audit.conformance.ConformanceFinding;
 import org.operaton.bpm.engine.ManagementService;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 

@@ -167,8 +167,7 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
         String draft = releaseDriver.createDraft();
         LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
         assertRejected(
-                "release.effective-day",
-                () -> releaseDriver.propose(draft, termsWithoutMigration(Optional.of(today))));
+                "release.effective-day", () -> releaseDriver.propose(draft, termsWithoutMigration(Optional.of(today))));
         assertRejected(
                 "release.cut-over-day",
                 () -> releaseDriver.propose(

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.ShardedEngine;
-import org.chancery.audit.conformance.ConformanceChecker;
-import org.chancery.audit.conformance.ConformanceFinding;
 
 /** A node with two shards and a manual clock, on which services are created on demand. */
 final class ReleaseNodeFixture implements AutoCloseable {

@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.audit.conformance.ConformanceService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
@@ -14,6 +13,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;

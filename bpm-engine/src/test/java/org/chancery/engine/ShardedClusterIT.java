@@ -69,7 +69,8 @@ class ShardedClusterIT extends ThreeNodeFixture {
                 .containsExactly(1L, 2L);
         await(
                 "the seal",
-                () -> entryNode.certifications().get(AUDITOR, sender).state() == CaseCertificationService.State.CERTIFIED);
+                () -> entryNode.certifications().get(AUDITOR, sender).state()
+                        == CaseCertificationService.State.CERTIFIED);
         for (int node : nodes.keySet()) {
             engine(node)
                     .shards()

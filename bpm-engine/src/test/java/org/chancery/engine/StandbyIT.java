@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import org.chancery.audit.conformance.ConformanceService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -24,11 +23,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import org.chancery.audit.conformance.CertificationStatus;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.node.LedgerNode;
@@ -214,7 +214,8 @@ class StandbyIT extends ThreeNodeFixture {
                     .hasSizeGreaterThanOrEqualTo(2);
             await(
                     "statements shown here",
-                    () -> ConformanceService.of(node.engine().ledger().witnesses()).conformanceStatements()
+                    () -> ConformanceService.of(node.engine().ledger().witnesses())
+                                    .conformanceStatements()
                                     .size()
                             >= 2);
         }

@@ -110,7 +110,8 @@ abstract class TaskDraftChecks extends AbstractCaseDocumentChecks {
         long before = ledgerSize();
 
         assertRejected(
-                "document.rate-limited", () -> documentService.saveDraft(hasty, task, Map.of("reason", "y".repeat(150_000))));
+                "document.rate-limited",
+                () -> documentService.saveDraft(hasty, task, Map.of("reason", "y".repeat(150_000))));
         documentService.saveDraft(hasty, task, large);
 
         assertThat(ledgerSize()).isEqualTo(before);

@@ -4,10 +4,10 @@ import java.io.PrintStream;
 import java.time.ZoneId;
 import org.chancery.audit.CaseCertificateVerifier.Certificate;
 import org.chancery.audit.CaseCertificateVerifier.Outcome;
-import org.chancery.audit.conformance.CertificationStatus;
-import org.chancery.ledger.TextSanitizer;
 import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.attestation.CertificationPolicy;
+import org.chancery.audit.conformance.CertificationStatus;
+import org.chancery.ledger.TextSanitizer;
 import org.chancery.ledger.verify.FormatError;
 
 /**

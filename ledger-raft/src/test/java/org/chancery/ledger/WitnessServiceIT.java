@@ -1,9 +1,5 @@
 package org.chancery.ledger;
 
-import org.chancery.audit.conformance.ConformanceService;
-import org.chancery.audit.conformance.ConformanceFinding;
-import org.chancery.audit.conformance.ConformanceChecker;
-import org.chancery.audit.conformance.ConformanceStatement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -13,6 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import org.chancery.audit.attestation.ConformanceNote;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceService;
+import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.node.LedgerNodeIT;
 import org.chancery.ledger.verify.CheckpointNote;
@@ -84,7 +84,8 @@ class WitnessServiceIT {
                             .filter(statement -> statement.head().size() == 2)
                             .count()
                     == 2);
-            for (ConformanceStatement statement : ConformanceService.of(ledger.witnesses()).conformanceStatements()) {
+            for (ConformanceStatement statement :
+                    ConformanceService.of(ledger.witnesses()).conformanceStatements()) {
                 assertThat(statement.findings()).hasSize(2);
                 ConformanceNote note = ConformanceNote.parse(statement.note());
                 assertThat(note.isSignedBy(VerifierKey.parse(statement.verifierKey())))

@@ -4,8 +4,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.rules.ThresholdWindow.Status.BREACHED;
-import static org.chancery.rules.ThresholdWindow.Status.NORMAL;
 import static org.chancery.rules.ThresholdWindow.Status.MISSING;
+import static org.chancery.rules.ThresholdWindow.Status.NORMAL;
 import static org.chancery.rules.ThresholdWindow.Status.PENDING;
 
 import java.time.Instant;

@@ -30,9 +30,13 @@ class ConsoleArchitectureTest {
             .that()
             .resideInAPackage("org.chancery.console..")
             .should()
-            .dependOnClassesThat(
-                    resideInAnyPackage("org.chancery.engine.*..", "org.chancery.ledger.*..", "..audit.attestation..", "..audit.witness..", "org.chancery.processes..")
-                            .and(resideOutsideOfPackage("org.chancery.ledger.proof")));
+            .dependOnClassesThat(resideInAnyPackage(
+                            "org.chancery.engine.*..",
+                            "org.chancery.ledger.*..",
+                            "..audit.attestation..",
+                            "..audit.witness..",
+                            "org.chancery.processes..")
+                    .and(resideOutsideOfPackage("org.chancery.ledger.proof")));
 
     @ArchTest
     static final ArchRule VIEWS_DO_NOT_USE_OPERATON_RATIS_OR_JDBC = noClasses()

@@ -1,6 +1,5 @@
 package org.chancery.console;
 
-import org.chancery.audit.conformance.ConformanceService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -21,10 +20,11 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.audit.VerifyCommand;
+import org.chancery.audit.conformance.CertificationStatus;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.cli.ChanceryCommand;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.Engine;
-import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.ledger.witness.Witness;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -215,7 +215,8 @@ class ExternalWitnessIT {
     /** Acts as a third party: lists the statements, fetches one with its findings, and runs the verify command. */
     @Test
     void nodesOwnStatementsAreServedAndVerified() throws Exception {
-        await(() -> ConformanceService.of(console.bean(Engine.class).ledger().witnesses()).conformanceStatements()
+        await(() -> ConformanceService.of(console.bean(Engine.class).ledger().witnesses())
+                        .conformanceStatements()
                         .size()
                 >= 2);
         String all = text("api/ledger/lawfulness");

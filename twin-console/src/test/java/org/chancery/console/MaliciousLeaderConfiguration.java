@@ -1,12 +1,12 @@
 package org.chancery.console;
 
-import org.chancery.audit.conformance.ConformanceService;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.Ledger;
@@ -32,7 +32,8 @@ final class MaliciousLeaderConfiguration {
 
     @Bean
     ShardedEngine engine(LedgerNode ledgerNode, EngineConfig config) {
-        ShardedEngine engine = ShardedEngine.start(config, withTampering(ledgerNode.ledger()), ledgerNode.subjectKeys());
+        ShardedEngine engine =
+                ShardedEngine.start(config, withTampering(ledgerNode.ledger()), ledgerNode.subjectKeys());
         ConformanceService.of(ledgerNode.ledger().witnesses()).startChecking(engine::newConformanceChecker);
         return engine;
     }

@@ -1,6 +1,5 @@
 package org.chancery.console;
 
-import org.chancery.audit.conformance.ConformanceService;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +21,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.audit.CaseCertificateVerifier;
+import org.chancery.audit.attestation.CaseCertificateNote;
+import org.chancery.audit.attestation.CertificationPolicy;
+import org.chancery.audit.conformance.CertificationStatus;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.cli.CommandRun;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseCertificationService;
@@ -30,10 +34,6 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.audit.conformance.CertificationStatus;
-import org.chancery.audit.conformance.ConformanceFinding;
-import org.chancery.audit.attestation.CaseCertificateNote;
-import org.chancery.audit.attestation.CertificationPolicy;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;

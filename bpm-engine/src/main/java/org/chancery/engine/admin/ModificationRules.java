@@ -59,7 +59,8 @@ record ModificationRules(StepGraph graph, List<String> tokens, Set<String> visit
                 "operation.duplicate-execution",
                 remaining.stream().filter(id -> reachableFromStarts.contains(id) && !graph.isJoin(id)));
         rejectIfAny(
-                "operation.duplicate-execution", starts.stream().filter(id -> !graph.isJoin(id) && countLeadingTo(starts, id) > 1));
+                "operation.duplicate-execution",
+                starts.stream().filter(id -> !graph.isJoin(id) && countLeadingTo(starts, id) > 1));
         // A join counts tokens, not branches, so an extra token would replace an unfinished branch.
         rejectIfAny(
                 "operation.duplicate-execution",

@@ -21,9 +21,9 @@ import org.chancery.engine.conformance.ProcessModelParser;
 import org.chancery.engine.conformance.ProcessNode;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.model.ElementTemplateHandler;
 import org.chancery.engine.model.ModelStep;
 import org.chancery.engine.model.ProcessMetadata;
-import org.chancery.engine.model.ElementTemplateHandler;
 import org.operaton.bpm.model.xml.ModelException;
 import org.operaton.bpm.model.xml.instance.DomElement;
 

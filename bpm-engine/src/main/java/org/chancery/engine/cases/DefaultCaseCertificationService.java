@@ -1,12 +1,14 @@
 package org.chancery.engine.cases;
 
-import org.chancery.audit.conformance.ConformanceService;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.chancery.audit.conformance.CertificationStatus;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseCertificationService;
@@ -26,8 +28,6 @@ import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.audit.conformance.CertificationStatus;
-import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
@@ -103,7 +103,8 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
                     .map(result -> new CaseFindingAssembler(result, new DeviationRepository(tx, caseNumber)).assemble())
                     .orElse(List.of());
             CertificationStatus status = checked.hasEnded()
-                    ? ConformanceService.of(ledger.witnesses()).certificationStatus(checked.pseudonym(), checked.lastLeaf())
+                    ? ConformanceService.of(ledger.witnesses())
+                            .certificationStatus(checked.pseudonym(), checked.lastLeaf())
                     : CertificationStatus.noPolicy();
             List<WitnessProgress> witnesses = checked.leaves().isEmpty()
                     ? List.of()
@@ -138,7 +139,8 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
                 .run(connection ->
                         withVisibleCase(connection, actor, caseNumber, (tx, checked) -> Optional.of(checked)))
                 .filter(CheckedCase::hasEnded)
-                .flatMap(checked -> ConformanceService.of(ledger.witnesses()).certificates(checked.pseudonym(), checked.lastLeaf()));
+                .flatMap(checked -> ConformanceService.of(ledger.witnesses())
+                        .certificates(checked.pseudonym(), checked.lastLeaf()));
     }
 
     @Override

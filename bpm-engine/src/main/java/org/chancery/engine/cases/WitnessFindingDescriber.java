@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.chancery.audit.StructuredMessage;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.engine.CaseCertificationService.FindingDescription;
 import org.chancery.engine.conformance.CaseConformance;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.conformance.CheckerFindingFormatter;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.conformance.ModelRef;
-import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.ledger.Ledger;
 
 /**

@@ -1,16 +1,16 @@
 package org.chancery.engine.cases;
 
-import org.chancery.audit.conformance.ConformanceService;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceService;
+import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.engine.WitnessProgress;
 import org.chancery.engine.WitnessProgress.CheckSummary;
 import org.chancery.engine.WitnessProgress.Cosigned;
-import org.chancery.audit.conformance.ConformanceFinding;
-import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
 

@@ -50,7 +50,8 @@ public final class LedgerConformance {
         models = new VerifiedModelCache(store.<ModelFileSource>map(known -> new CachingModelSource(modelSource, known))
                 .orElse(modelSource));
         cases = new TrackedCaseCache(
-                name -> new CaseReplayTracker(name, new CaseReplayer(name, models, feel, deployments), deployments, times),
+                name -> new CaseReplayTracker(
+                        name, new CaseReplayer(name, models, feel, deployments), deployments, times),
                 store,
                 limit);
     }

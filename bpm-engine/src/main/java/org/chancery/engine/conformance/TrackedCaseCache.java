@@ -52,7 +52,8 @@ final class TrackedCaseCache {
      * @param trackerFactory creates the tracker for a case
      * @param capacity the number of cases held in memory if there is a store
      */
-    TrackedCaseCache(Function<String, CaseReplayTracker> trackerFactory, Optional<CheckerStateStore> store, int capacity) {
+    TrackedCaseCache(
+            Function<String, CaseReplayTracker> trackerFactory, Optional<CheckerStateStore> store, int capacity) {
         this.trackerFactory = trackerFactory;
         this.store = store;
         this.capacity = capacity;
@@ -190,7 +191,8 @@ final class TrackedCaseCache {
                 .toList();
     }
 
-    private static CaseConformance result(CaseReplayTracker tracker, Function<CaseReplayTracker, List<CheckerFinding>> omissions) {
+    private static CaseConformance result(
+            CaseReplayTracker tracker, Function<CaseReplayTracker, List<CheckerFinding>> omissions) {
         StoredCaseSummary summary = tracker.toSummary(new byte[0]);
         List<CheckerFinding> findings = new ArrayList<>(summary.findings());
         findings.addAll(omissions.apply(tracker));

@@ -175,7 +175,8 @@ public record DefaultDraftService(
             }
             DraftCommentRepository comments = new DraftCommentRepository(connection, draft);
             int position = comments.findAll().size();
-            DraftContentLimits.requireAtMost(position + 1, DraftContentLimits.MAX_COMMENTS, "workbench.too-many-comments");
+            DraftContentLimits.requireAtMost(
+                    position + 1, DraftContentLimits.MAX_COMMENTS, "workbench.too-many-comments");
             comments.insert(
                     new Comment(
                             id,

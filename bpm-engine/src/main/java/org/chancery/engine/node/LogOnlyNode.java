@@ -1,10 +1,10 @@
 package org.chancery.engine.node;
 
-import org.chancery.audit.conformance.ConformanceService;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.cluster.PeerModelSource;
 import org.chancery.engine.conformance.BpmnConformanceChecker;

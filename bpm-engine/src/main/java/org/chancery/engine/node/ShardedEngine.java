@@ -1,10 +1,11 @@
 package org.chancery.engine.node;
 
-import org.chancery.audit.conformance.ConformanceService;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.engine.Actor;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.CaseService;
@@ -22,7 +23,6 @@ import org.chancery.engine.routing.ShardRouter;
 import org.chancery.engine.shard.LocalShardReplicas;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardScopedSubjectKeyStore;
-import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
 

@@ -15,8 +15,8 @@ import org.chancery.engine.persistence.Jdbc;
 /** Accesses {@code CH_NOTIFICATION}. Callers must lock the case before adding a notification, so that numbers are unique. */
 record NotificationRepository(Connection connection) {
 
-    private static final String SELECT =
-            "select n.*, c.DEFINITION_ID_ from CH_NOTIFICATION n" + " join CH_CASE c on c.NUMBER_ = n.CASE_NUMBER_ where ";
+    private static final String SELECT = "select n.*, c.DEFINITION_ID_ from CH_NOTIFICATION n"
+            + " join CH_CASE c on c.NUMBER_ = n.CASE_NUMBER_ where ";
 
     /** The case state that a notification reported. Number 0 is the implicit initial state. */
     record NotifiedState(

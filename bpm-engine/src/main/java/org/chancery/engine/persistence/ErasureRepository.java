@@ -154,7 +154,9 @@ public record ErasureRepository(Connection connection) {
                 row.getString("PERSON_ID_"),
                 Set.copyOf(Jdbc.strings(connection, "select PERSON_ID_ from CH_ERASURE_KEY where ERASURE_ID_ = ?", id)),
                 LegalBasis.valueOf(row.getString("REASON_")),
-                spaceSeparated(row.getString("OVERRIDDEN_HOLDS_")).map(HoldKind::valueOf).collect(Collectors.toSet()),
+                spaceSeparated(row.getString("OVERRIDDEN_HOLDS_"))
+                        .map(HoldKind::valueOf)
+                        .collect(Collectors.toSet()),
                 State.valueOf(row.getString("STATE_")),
                 row.getString("REQUESTED_BY_"),
                 Instant.ofEpochMilli(row.getLong("REQUESTED_AT_")),

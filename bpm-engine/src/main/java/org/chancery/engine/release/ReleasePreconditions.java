@@ -140,8 +140,7 @@ record ReleasePreconditions(
                 .anyMatch(earlier -> earlier.isAfter(now) && !earlier.isBefore(migration));
         return blockUnless(draft.base().isPresent(), "release.no-cases")
                 .or(() -> blockUnless(!overtakes, "release.cut-over-pending"))
-                .or(() ->
-                        blockUnless(terms.renamed().toString().length() < MAX_MAPPING_LENGTH, "release.mapping-long"))
+                .or(() -> blockUnless(terms.renamed().toString().length() < MAX_MAPPING_LENGTH, "release.mapping-long"))
                 .or(() -> mappings(repository.connection(), revision, terms.renamed()).stream()
                         .filter(mapping -> terms.rule() == MigrationPolicy.MIGRATE && mapping.cases() > 0)
                         .filter(mapping -> mapping.obstacle().isPresent())

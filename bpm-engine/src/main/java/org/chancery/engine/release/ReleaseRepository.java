@@ -123,8 +123,7 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     }
 
     void setDates(String id, Instant due, Optional<Instant> migration) {
-        Jdbc.update(
-                connection, "update CH_RELEASE set DUE_AT_ = ?, MIGRATE_AT_ = ? where ID_ = ?", due, migration, id);
+        Jdbc.update(connection, "update CH_RELEASE set DUE_AT_ = ?, MIGRATE_AT_ = ? where ID_ = ?", due, migration, id);
     }
 
     void setVersion(String id, int version) {

@@ -1,8 +1,8 @@
 package org.chancery.engine.routing;
 
 import java.util.Optional;
-import org.chancery.engine.CaseCertificationService;
 import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.engine.CaseCertificationService;
 
 /** Looks up the description of a finding in every shard. */
 public interface CrossShardCaseCertificationService extends CaseCertificationService, CrossShardService {

@@ -1,6 +1,5 @@
 package org.chancery.engine.conformance;
 
-import org.chancery.audit.witness.ConformanceWitness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -20,11 +19,12 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.chancery.ledger.TreeHead;
 import org.chancery.audit.attestation.CaseCertificateNote;
+import org.chancery.audit.witness.ConformanceAttestor;
+import org.chancery.audit.witness.ConformanceWitness;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
-import org.chancery.audit.witness.ConformanceAttestor;
 import org.chancery.ledger.witness.Witness;
 
 /**
@@ -119,7 +119,8 @@ final class WitnessRestartFixture {
             Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
             witness =
                     Witness.open(witnessDirectory, "w.example", List.of(new VerifierKey(ORIGIN, new byte[32])), clock);
-            attestor = ConformanceWitness.of(witness).createAttestor(ORIGIN, () -> checker = new BpmnConformanceChecker(texts, cachedCases));
+            attestor = ConformanceWitness.of(witness)
+                    .createAttestor(ORIGIN, () -> checker = new BpmnConformanceChecker(texts, cachedCases));
         }
 
         void check(TreeHead head) {

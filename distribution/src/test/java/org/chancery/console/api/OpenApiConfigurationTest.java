@@ -20,6 +20,7 @@ import org.springframework.boot.test.context.ConfigDataApplicationContextInitial
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
+import org.springframework.format.support.DefaultFormattingConversionService;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.objenesis.ObjenesisHelper;
 import org.springframework.web.bind.annotation.RestController;
@@ -42,6 +43,7 @@ class OpenApiConfigurationTest {
                         SpringDocConfigProperties.class,
                         SpringDocWebMvcConfiguration.class))
                 .withUserConfiguration(OpenApiConfiguration.class)
+                .withBean("mvcConversionService", DefaultFormattingConversionService.class)
                 .withBean(RequestMappingHandlerMapping.class);
         var scanner = new ClassPathScanningCandidateComponentProvider(false);
         scanner.addIncludeFilter(new AnnotationTypeFilter(RestController.class));

@@ -1,8 +1,8 @@
 package org.chancery.audit.conformance;
 
-import org.chancery.ledger.TreeHead;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.ledger.TreeHead;
 
 /**
  * Checks log entries for conformance on behalf of a witness.

@@ -1,9 +1,10 @@
 package org.chancery.audit.conformance;
 
-import org.chancery.ledger.WitnessService;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.List;
+import org.chancery.ledger.WitnessService;
+
 /** The conformance statements and case certificates of one log's witnesses. Thread-safe. */
 public interface ConformanceService {
 

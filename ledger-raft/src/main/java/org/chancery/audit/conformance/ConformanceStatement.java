@@ -1,9 +1,9 @@
 package org.chancery.audit.conformance;
 
-import org.chancery.ledger.Hash;
-import org.chancery.ledger.TreeHead;
 import java.time.Instant;
 import java.util.List;
+import org.chancery.ledger.Hash;
+import org.chancery.ledger.TreeHead;
 
 /**
  * A witness's signed statement that all entries up to a tree size are conformant, except those listed. Statements are

@@ -1,11 +1,11 @@
 package org.chancery.audit.conformance;
 
-import org.chancery.ledger.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
+import org.chancery.ledger.Sha256;
 
 /**
  * Distinguishes findings with the same code and element in one entry. The fingerprint is the SHA-256 (43 base64url

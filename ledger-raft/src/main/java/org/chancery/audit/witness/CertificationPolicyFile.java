@@ -1,6 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.LocalWitnessSetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,11 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.attestation.CertificationPolicy;
+import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.witness.LocalWitnessSetup;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

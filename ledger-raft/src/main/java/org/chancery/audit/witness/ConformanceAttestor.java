@@ -1,6 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.LogView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -10,6 +9,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.chancery.audit.attestation.ConformanceNote;
+import org.chancery.audit.attestation.ConformanceStatementFactory;
 import org.chancery.audit.conformance.CaseStatement;
 import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.audit.conformance.ConformanceChecker;
@@ -17,11 +18,10 @@ import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
-import org.chancery.audit.attestation.ConformanceNote;
-import org.chancery.audit.attestation.ConformanceStatementFactory;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.witness.LogView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,24 +1,25 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.WitnessClient;
-import org.chancery.ledger.witness.LogView;
-import org.chancery.ledger.witness.CosignatureCollector;
-import org.chancery.ledger.verify.VerifierKey;
-import org.chancery.audit.conformance.ConformanceService;
-import org.chancery.ledger.TreeHead;
-import java.util.Optional;
-import java.util.List;
-import org.chancery.ledger.WitnessStatus;
-import java.util.stream.Stream;
-import java.util.function.Function;
-import org.chancery.audit.attestation.CaseCertificateNote;
-import org.chancery.audit.conformance.ConformanceStatement;
-import java.util.Map;
-import org.chancery.ledger.CheckerFailure;
-import org.chancery.audit.conformance.CertificationStatus;
-import java.util.function.Supplier;
-import org.chancery.audit.conformance.ConformanceChecker;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.chancery.audit.attestation.CaseCertificateNote;
+import org.chancery.audit.conformance.CertificationStatus;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceService;
+import org.chancery.audit.conformance.ConformanceStatement;
+import org.chancery.ledger.CheckerFailure;
+import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.WitnessStatus;
+import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.witness.CosignatureCollector;
+import org.chancery.ledger.witness.LogView;
+import org.chancery.ledger.witness.WitnessClient;
+
 /** Has the local witnesses check each cosigned head of one log, and collects all witnesses' results. */
 final class ConformanceCollector extends CosignatureCollector implements ConformanceService {
 

@@ -1,6 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.LogView;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.MerkleFrontier;
 import org.chancery.ledger.verify.MerkleProofVerifier;
+import org.chancery.ledger.witness.LogView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,20 +1,21 @@
 package org.chancery.audit.witness;
 
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.chancery.audit.attestation.CaseCertificateNote;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceStatement;
+import org.chancery.ledger.log.DiskIo;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.witness.Witness;
 import org.chancery.ledger.witness.WitnessExtension;
-import java.util.regex.Pattern;
-import java.nio.file.Path;
-import org.chancery.ledger.log.FileSigningKey;
-import java.time.Clock;
-import java.util.Optional;
-import org.chancery.audit.attestation.CaseCertificateNote;
-import org.chancery.audit.conformance.ConformanceStatement;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.concurrent.ConcurrentHashMap;
-import org.chancery.ledger.log.DiskIo;
-import java.util.function.Supplier;
-import org.chancery.audit.conformance.ConformanceChecker;
+
 /**
  * One witness's conformance statements and case certificates. Thread-safe. It publishes them for each log:
  *

@@ -1,17 +1,18 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.CosignatureCollector;
-import org.chancery.ledger.witness.Witness;
-import org.chancery.ledger.witness.RemoteWitnessClient;
-import org.chancery.ledger.witness.WitnessExtension;
-import org.chancery.ledger.verify.VerifierKey;
 import java.nio.file.Path;
-import org.chancery.ledger.log.FileSigningKey;
 import java.time.Clock;
-import java.util.Optional;
 import java.util.List;
-import org.chancery.ledger.verify.SiblingLogs;
+import java.util.Optional;
 import org.chancery.ledger.log.DiskIo;
+import org.chancery.ledger.log.FileSigningKey;
+import org.chancery.ledger.verify.SiblingLogs;
+import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.witness.CosignatureCollector;
+import org.chancery.ledger.witness.RemoteWitnessClient;
+import org.chancery.ledger.witness.Witness;
+import org.chancery.ledger.witness.WitnessExtension;
+
 /** Makes witnesses issue conformance statements and case certificates. */
 public final class ConformanceWitnessExtension implements WitnessExtension {
 

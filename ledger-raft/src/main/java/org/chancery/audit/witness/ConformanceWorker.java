@@ -1,17 +1,17 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.LogView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.chancery.ledger.CheckerFailure;
+import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.conformance.ConformanceStatement;
+import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
-import org.chancery.audit.attestation.CaseCertificateNote;
+import org.chancery.ledger.witness.LogView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,12 +1,12 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.LogView;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.witness.LogView;
 
 /** Stores checker state on the witness's disk, and reads entries from the log. */
 final class FileCheckerStateStore implements CheckerStateStore, Closeable {

@@ -1,6 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.BoundedHttpClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -15,6 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.chancery.audit.conformance.ConformanceCheckerFactory;
 import org.chancery.ledger.verify.MerkleHasher;
+import org.chancery.ledger.witness.BoundedHttpClient;
 
 /**
  * Fetches models by hash from {@code GET /models/{sha256}} under the log's prefix, and verifies the hash. Failures are

@@ -1,8 +1,8 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.LogView;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.MerkleProofVerifier;
+import org.chancery.ledger.witness.LogView;
 
 /**
  * This log's published state, against which remote statements are validated.

@@ -1,6 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.RemoteWitnessClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -10,10 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.audit.conformance.ConformanceStatement;
-import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.witness.RemoteWitnessClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,9 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.BoundedHttpClient;
-import org.chancery.ledger.witness.LogView;
-import org.chancery.ledger.witness.RemoteWitnessClient;
-import org.chancery.ledger.witness.WitnessResources;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -12,11 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceStatement;
-import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.witness.BoundedHttpClient;
+import org.chancery.ledger.witness.LogView;
+import org.chancery.ledger.witness.RemoteWitnessClient;
+import org.chancery.ledger.witness.WitnessResources;
 
 /**
  * Fetches one case's certificate from a remote witness. It is accepted only if it is signed with the trusted key,

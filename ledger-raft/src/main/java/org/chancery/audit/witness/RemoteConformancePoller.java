@@ -1,8 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.Witness;
-import org.chancery.ledger.witness.LogView;
-import org.chancery.ledger.witness.RemoteWitnessClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,14 +12,17 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.chancery.ledger.CheckerFailure;
-import org.chancery.audit.conformance.ConformanceStatement;
-import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.TreeHead;
 import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.attestation.ConformanceKeyParser;
+import org.chancery.audit.conformance.ConformanceStatement;
+import org.chancery.ledger.CheckerFailure;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.witness.LogView;
+import org.chancery.ledger.witness.RemoteWitnessClient;
+import org.chancery.ledger.witness.Witness;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

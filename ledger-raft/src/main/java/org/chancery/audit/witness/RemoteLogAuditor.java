@@ -1,17 +1,17 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.TiledLogClient;
-import org.chancery.ledger.witness.Witness;
-import org.chancery.ledger.witness.BoundedHttpClient;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.chancery.ledger.CheckerFailure;
 import org.chancery.audit.conformance.ConformanceCheckerFactory;
 import org.chancery.audit.conformance.ConformanceStatement;
+import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.witness.BoundedHttpClient;
+import org.chancery.ledger.witness.TiledLogClient;
+import org.chancery.ledger.witness.Witness;
 
 /**
  * Checks a remote log's conformance up to the witness's cosigned head, reading entries from tiles and models by hash.

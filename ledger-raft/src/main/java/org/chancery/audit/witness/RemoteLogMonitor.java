@@ -1,11 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.CheckpointPoller;
-import org.chancery.ledger.witness.WitnessComparisonTracker;
-import org.chancery.ledger.witness.Witness;
-import org.chancery.ledger.witness.BoundedHttpClient;
-import org.chancery.ledger.witness.SplitViewDetector;
-import org.chancery.ledger.witness.TiledLogClient;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;
@@ -14,6 +8,12 @@ import java.util.regex.Pattern;
 import org.chancery.audit.conformance.ConformanceCheckerFactory;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.verify.SiblingLogs;
+import org.chancery.ledger.witness.BoundedHttpClient;
+import org.chancery.ledger.witness.CheckpointPoller;
+import org.chancery.ledger.witness.SplitViewDetector;
+import org.chancery.ledger.witness.TiledLogClient;
+import org.chancery.ledger.witness.Witness;
+import org.chancery.ledger.witness.WitnessComparisonTracker;
 
 /** Monitors a remote log for a witness: polls and cosigns it, and checks conformance if a checker is configured. */
 final class RemoteLogMonitor implements AutoCloseable {

@@ -1,18 +1,18 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.BoundedHttpClient;
-import org.chancery.ledger.witness.WitnessResources;
-import org.chancery.ledger.witness.RemoteWitnessClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.audit.attestation.ConformanceNote;
 import org.chancery.audit.attestation.ConformanceStatementFactory;
 import org.chancery.audit.attestation.ConformanceStatementVerifier;
 import org.chancery.audit.attestation.ConformanceStatementVerifier.Outcome;
+import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.witness.BoundedHttpClient;
+import org.chancery.ledger.witness.RemoteWitnessClient;
+import org.chancery.ledger.witness.WitnessResources;
 
 /**
  * Fetches a remote witness's conformance statement for this log. It is accepted only if it is signed with the trusted

@@ -1,10 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.WitnessComparisonTracker;
-import org.chancery.ledger.witness.Witness;
-import org.chancery.ledger.witness.BoundedHttpClient;
-import org.chancery.ledger.witness.SplitViewDetector;
-import org.chancery.ledger.witness.WitnessServer;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -28,6 +23,11 @@ import org.chancery.audit.conformance.ConformanceCheckerFactory;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.verify.SiblingLogs;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.witness.BoundedHttpClient;
+import org.chancery.ledger.witness.SplitViewDetector;
+import org.chancery.ledger.witness.Witness;
+import org.chancery.ledger.witness.WitnessComparisonTracker;
+import org.chancery.ledger.witness.WitnessServer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

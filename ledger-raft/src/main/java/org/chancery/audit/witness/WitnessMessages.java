@@ -1,11 +1,11 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.CheckpointPoller;
-import org.chancery.ledger.witness.WitnessComparisonTracker;
-import org.chancery.ledger.witness.SplitViewDetector;
 import java.text.MessageFormat;
 import java.util.Locale;
 import java.util.ResourceBundle;
+import org.chancery.ledger.witness.CheckpointPoller;
+import org.chancery.ledger.witness.SplitViewDetector;
+import org.chancery.ledger.witness.WitnessComparisonTracker;
 
 /** The witness's console messages, in Chinese or otherwise English. */
 final class WitnessMessages {

@@ -1,9 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.CheckpointPoller;
-import org.chancery.ledger.witness.WitnessComparisonTracker;
-import org.chancery.ledger.witness.WitnessedLog;
-import org.chancery.ledger.witness.SplitViewDetector;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -11,9 +7,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.ledger.CheckerFailure;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceStatement;
+import org.chancery.ledger.CheckerFailure;
+import org.chancery.ledger.witness.CheckpointPoller;
+import org.chancery.ledger.witness.SplitViewDetector;
+import org.chancery.ledger.witness.WitnessComparisonTracker;
+import org.chancery.ledger.witness.WitnessedLog;
 
 /** Prints a standalone witness's status for one log, only when it changes. */
 final class WitnessStatusLogger {

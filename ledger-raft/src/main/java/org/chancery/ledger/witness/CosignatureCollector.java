@@ -1,6 +1,5 @@
 package org.chancery.ledger.witness;
 
-import org.chancery.ledger.TreeHead;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.Checkpoint;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.verify.CheckpointNote;

@@ -1,15 +1,15 @@
 package org.chancery.ledger.witness;
 
-import org.chancery.ledger.verify.VerifierKey;
 import java.nio.file.Path;
-import org.chancery.ledger.log.FileSigningKey;
-import org.chancery.ledger.log.DiskIo;
 import java.time.Clock;
-import java.util.Optional;
-import java.util.List;
-import org.chancery.ledger.WitnessStatus;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
+import org.chancery.ledger.WitnessStatus;
+import org.chancery.ledger.log.DiskIo;
+import org.chancery.ledger.log.FileSigningKey;
+import org.chancery.ledger.verify.VerifierKey;
 
 /**
  * Adds to the witnesses what the application attests about the content of entries. The ledger itself only cosigns

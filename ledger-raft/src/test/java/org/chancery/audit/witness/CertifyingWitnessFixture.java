@@ -1,25 +1,25 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.TiledLogClient;
-import org.chancery.ledger.witness.FakeLogServer;
-import org.chancery.ledger.witness.Witness;
-import org.chancery.ledger.witness.BoundedHttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.conformance.CaseStatement;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.TreeHead;
-import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.witness.BoundedHttpClient;
+import org.chancery.ledger.witness.FakeLogServer;
+import org.chancery.ledger.witness.TiledLogClient;
+import org.chancery.ledger.witness.Witness;
 
 /** A third-party witness whose checker returns scripted results. Tests can also sign directly with its key. */
 final class CertifyingWitnessFixture implements AutoCloseable {
@@ -38,21 +38,23 @@ final class CertifyingWitnessFixture implements AutoCloseable {
         witness = Witness.open(directory, NAME, List.of(log.key.verifierKey()), Clock.systemUTC());
         key = FileSigningKey.open(
                 directory.resolve("keys/lawfulness.p12"), ConformanceWitness.CONFORMANCE_ROLE, NAME + "/lawfulness");
-        attestor = ConformanceWitness.of(witness).createAttestor(log.key.verifierKey().name(), () -> new ConformanceChecker() {
-            @Override
-            public List<ConformanceFinding> check(long leaf, byte[] record) {
-                return findings.stream()
-                        .filter(found -> found instanceof ConformanceFinding.Deviation one && one.leaf() == leaf)
-                        .toList();
-            }
+        attestor = ConformanceWitness.of(witness)
+                .createAttestor(log.key.verifierKey().name(), () -> new ConformanceChecker() {
+                    @Override
+                    public List<ConformanceFinding> check(long leaf, byte[] record) {
+                        return findings.stream()
+                                .filter(found ->
+                                        found instanceof ConformanceFinding.Deviation one && one.leaf() == leaf)
+                                .toList();
+                    }
 
-            @Override
-            public List<CaseStatement> pollEndedCases(String origin, TreeHead head) {
-                List<CaseStatement> now = List.copyOf(ended);
-                ended.clear();
-                return now;
-            }
-        });
+                    @Override
+                    public List<CaseStatement> pollEndedCases(String origin, TreeHead head) {
+                        List<CaseStatement> now = List.copyOf(ended);
+                        ended.clear();
+                        return now;
+                    }
+                });
     }
 
     /** Checks the log up to its current head and certifies these statements. */

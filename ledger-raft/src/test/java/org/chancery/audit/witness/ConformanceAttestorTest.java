@@ -1,6 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.LogView;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
+import org.chancery.audit.attestation.CaseCertificateNote;
+import org.chancery.audit.attestation.ConformanceNote;
 import org.chancery.audit.conformance.CaseStatement;
 import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.audit.conformance.ConformanceChecker;
@@ -24,13 +25,12 @@ import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
-import org.chancery.audit.attestation.CaseCertificateNote;
-import org.chancery.audit.attestation.ConformanceNote;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.log.ReferenceMerkleTree;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.witness.LogView;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,6 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.LogView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.UncheckedIOException;
@@ -15,16 +14,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import org.chancery.ledger.CheckerFailure;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceStatement;
+import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.log.ReferenceMerkleTree;
+import org.chancery.ledger.witness.LogView;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.FakeLogServer;
-import org.chancery.ledger.witness.BoundedHttpClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,6 +11,8 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Base64;
 import org.chancery.ledger.verify.MerkleHasher;
+import org.chancery.ledger.witness.BoundedHttpClient;
+import org.chancery.ledger.witness.FakeLogServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

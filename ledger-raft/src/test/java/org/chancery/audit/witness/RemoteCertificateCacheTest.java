@@ -1,13 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.FakeLogServer;
-import org.chancery.ledger.witness.Witness;
-import org.chancery.ledger.witness.LogView;
-import org.chancery.ledger.witness.TiledLogClient;
-import org.chancery.ledger.witness.WitnessServer;
-import org.chancery.ledger.witness.CosignatureCollector;
-import org.chancery.ledger.witness.BoundedHttpClient;
-import org.chancery.ledger.witness.HttpWitnessClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,11 +15,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.TreeHead;
-import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.ledger.log.FileSigningKey;
+import org.chancery.ledger.witness.BoundedHttpClient;
+import org.chancery.ledger.witness.CosignatureCollector;
+import org.chancery.ledger.witness.FakeLogServer;
+import org.chancery.ledger.witness.HttpWitnessClient;
+import org.chancery.ledger.witness.LogView;
+import org.chancery.ledger.witness.TiledLogClient;
+import org.chancery.ledger.witness.Witness;
+import org.chancery.ledger.witness.WitnessServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -232,8 +232,8 @@ class RemoteCertificateCacheTest {
     @Test
     void certificatesMissedBeforeARestartAreFetched() throws Exception {
         ConformanceStatement statement = court.certify(court.statement("c", 0, 0, "followed"));
-        FileSigningKey key =
-                FileSigningKey.open(temp.resolve("own.p12"), ConformanceWitness.CONFORMANCE_ROLE, "w.example/lawfulness");
+        FileSigningKey key = FileSigningKey.open(
+                temp.resolve("own.p12"), ConformanceWitness.CONFORMANCE_ROLE, "w.example/lawfulness");
         CaseCertificateIssuer own = new CaseCertificateIssuer(temp.resolve("own"), key, Clock.systemUTC());
         own.sign(List.of(court.statement("c", 0, 0, "followed")));
 

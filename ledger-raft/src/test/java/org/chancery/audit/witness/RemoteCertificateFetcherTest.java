@@ -1,10 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.FakeLogServer;
-import org.chancery.ledger.witness.Witness;
-import org.chancery.ledger.witness.TiledLogClient;
-import org.chancery.ledger.witness.BoundedHttpClient;
-import org.chancery.ledger.witness.HttpWitnessClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,16 +11,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.chancery.audit.attestation.CaseCertificateNote;
+import org.chancery.audit.attestation.ConformanceStatementFactory;
 import org.chancery.audit.conformance.CaseStatement;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.audit.conformance.FindingFingerprint;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
-import org.chancery.audit.attestation.CaseCertificateNote;
-import org.chancery.audit.attestation.ConformanceStatementFactory;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.witness.BoundedHttpClient;
+import org.chancery.ledger.witness.FakeLogServer;
+import org.chancery.ledger.witness.HttpWitnessClient;
+import org.chancery.ledger.witness.TiledLogClient;
+import org.chancery.ledger.witness.Witness;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

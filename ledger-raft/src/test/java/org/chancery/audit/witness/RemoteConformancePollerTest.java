@@ -1,14 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.HttpWitnessClient;
-import org.chancery.ledger.witness.Witness;
-import org.chancery.ledger.witness.FakeLogServer;
-import org.chancery.ledger.witness.LogView;
-import org.chancery.ledger.witness.TiledLogClient;
-import org.chancery.ledger.witness.WitnessServer;
-import org.chancery.ledger.witness.CosignatureCollector;
-import org.chancery.ledger.witness.BoundedHttpClient;
-import org.chancery.ledger.witness.ForkableLogFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -24,13 +15,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.chancery.ledger.CheckerFailure;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceStatement;
+import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.verify.SignedNote;
+import org.chancery.ledger.witness.BoundedHttpClient;
+import org.chancery.ledger.witness.CosignatureCollector;
+import org.chancery.ledger.witness.FakeLogServer;
+import org.chancery.ledger.witness.ForkableLogFixture;
+import org.chancery.ledger.witness.HttpWitnessClient;
+import org.chancery.ledger.witness.LogView;
+import org.chancery.ledger.witness.TiledLogClient;
+import org.chancery.ledger.witness.Witness;
+import org.chancery.ledger.witness.WitnessServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,7 +99,8 @@ class RemoteConformancePollerTest {
     /** Makes the remote witness read the log's tiles and publish its findings. */
     private void publishStatement() {
         if (attestor == null) {
-            attestor = ConformanceWitness.of(court).createAttestor(ORIGIN, () -> (leaf, record) -> leaf == 5 ? List.of(FINDING) : List.of());
+            attestor = ConformanceWitness.of(court)
+                    .createAttestor(ORIGIN, () -> (leaf, record) -> leaf == 5 ? List.of(FINDING) : List.of());
         }
         TreeHead head = log.store().head();
         attestor.attest(head, view(head));
@@ -138,7 +139,8 @@ class RemoteConformancePollerTest {
         publishStatement();
         await(() -> !node.conformanceStatements().isEmpty());
         ConformanceStatement statement = node.conformanceStatements().getFirst();
-        assertThat(statement).isEqualTo(ConformanceWitness.of(court).latestStatement(ORIGIN).orElseThrow());
+        assertThat(statement)
+                .isEqualTo(ConformanceWitness.of(court).latestStatement(ORIGIN).orElseThrow());
         assertThat(statement.findings()).containsExactly(FINDING);
         await(() -> status().checkerFailure().isEmpty());
         log.growTo(30);
@@ -267,7 +269,8 @@ class RemoteConformancePollerTest {
     @Test
     void alteredStatementIsNotShown() throws Exception {
         publishStatement();
-        ConformanceStatement statement = ConformanceWitness.of(court).latestStatement(ORIGIN).orElseThrow();
+        ConformanceStatement statement =
+                ConformanceWitness.of(court).latestStatement(ORIGIN).orElseThrow();
         node.close();
         String path = "/" + Witness.originHash(ORIGIN) + "/lawfulness";
         String list = path + "/" + statement.findingsDigest().hex();
@@ -299,7 +302,8 @@ class RemoteConformancePollerTest {
     @Test
     void witnessServesStatementListAndKey() throws Exception {
         publishStatement();
-        ConformanceStatement statement = ConformanceWitness.of(court).latestStatement(ORIGIN).orElseThrow();
+        ConformanceStatement statement =
+                ConformanceWitness.of(court).latestStatement(ORIGIN).orElseThrow();
         BoundedHttpClient http = new BoundedHttpClient();
         String address = "http://127.0.0.1:" + server.port();
         String path = address + "/" + Witness.originHash(ORIGIN) + "/lawfulness";

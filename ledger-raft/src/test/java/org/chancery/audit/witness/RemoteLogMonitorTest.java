@@ -1,8 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.FakeLogServer;
-import org.chancery.ledger.witness.Witness;
-import org.chancery.ledger.witness.BoundedHttpClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,12 +13,15 @@ import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.audit.attestation.ConformanceNote;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceCheckerFactory;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceStatement;
-import org.chancery.audit.attestation.ConformanceNote;
 import org.chancery.ledger.verify.MerkleHasher;
+import org.chancery.ledger.witness.BoundedHttpClient;
+import org.chancery.ledger.witness.FakeLogServer;
+import org.chancery.ledger.witness.Witness;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.CheckpointPoller;
-import org.chancery.ledger.witness.AddCheckpointResponse;
-import org.chancery.ledger.witness.WitnessComparisonTracker;
-import org.chancery.ledger.witness.SplitViewDetector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,6 +11,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
+import org.chancery.ledger.witness.AddCheckpointResponse;
+import org.chancery.ledger.witness.CheckpointPoller;
+import org.chancery.ledger.witness.SplitViewDetector;
+import org.chancery.ledger.witness.WitnessComparisonTracker;
 import org.junit.jupiter.api.Test;
 
 /** Tests that every witness message exists in both languages. */

@@ -1,11 +1,5 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.witness.CheckpointPoller;
-import org.chancery.ledger.witness.FakeLogServer;
-import org.chancery.ledger.witness.Witness;
-import org.chancery.ledger.witness.BoundedHttpClient;
-import org.chancery.ledger.witness.TiledLogClient;
-import org.chancery.ledger.witness.WitnessServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
@@ -34,6 +28,12 @@ import java.util.regex.Pattern;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.SiblingLogs;
+import org.chancery.ledger.witness.BoundedHttpClient;
+import org.chancery.ledger.witness.CheckpointPoller;
+import org.chancery.ledger.witness.FakeLogServer;
+import org.chancery.ledger.witness.TiledLogClient;
+import org.chancery.ledger.witness.Witness;
+import org.chancery.ledger.witness.WitnessServer;
 import org.chancery.testkit.GoCommand;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;

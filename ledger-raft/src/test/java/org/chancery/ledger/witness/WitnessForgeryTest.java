@@ -1,6 +1,5 @@
 package org.chancery.ledger.witness;
 
-import org.chancery.audit.witness.HttpModelSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.chancery.audit.witness.HttpModelSource;
 import org.chancery.ledger.TiledLogResources;
 import org.chancery.ledger.verify.MerkleHasher;
 import org.chancery.ledger.verify.SignedNote;

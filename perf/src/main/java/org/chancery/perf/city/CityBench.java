@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.engine.CaseService;
 import org.chancery.features.city.api.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
@@ -27,7 +28,6 @@ import org.chancery.features.city.twin.simulation.SimulatedCity;
 import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
 import org.chancery.features.city.twin.simulation.SimulatedCity.TripType;
 import org.chancery.features.city.twin.simulation.SyntheticCity;
-import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
 

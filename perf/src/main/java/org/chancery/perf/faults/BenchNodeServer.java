@@ -1,6 +1,5 @@
 package org.chancery.perf.faults;
 
-import org.chancery.audit.conformance.ConformanceService;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;

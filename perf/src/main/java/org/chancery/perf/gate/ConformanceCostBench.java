@@ -1,6 +1,5 @@
 package org.chancery.perf.gate;
 
-import org.chancery.audit.witness.ConformanceWitness;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
@@ -14,16 +13,17 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.chancery.engine.Engine;
-import org.chancery.engine.node.EngineNode;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.witness.ConformanceAttestor;
+import org.chancery.audit.witness.ConformanceWitness;
+import org.chancery.engine.Engine;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.verify.VerifierKey;
-import org.chancery.audit.witness.ConformanceAttestor;
 import org.chancery.ledger.witness.Witness;
 import org.chancery.perf.Timing;
 
@@ -137,10 +137,11 @@ public final class ConformanceCostBench {
         long start = cpuNanos();
         try (Witness witness = Witness.open(
                         directory.resolve("witness"), "bench.chancery/w", List.of(key), Clock.systemUTC());
-                ConformanceAttestor attestor = ConformanceWitness.of(witness).createAttestor(
-                        ORIGIN,
-                        () -> EngineNode.newConformanceChecker(
-                                hash -> engine.models().findByHash(hash)))) {
+                ConformanceAttestor attestor = ConformanceWitness.of(witness)
+                        .createAttestor(
+                                ORIGIN,
+                                () -> EngineNode.newConformanceChecker(
+                                        hash -> engine.models().findByHash(hash)))) {
             attestor.attest(head, log);
             double seconds = Timing.secondsSince(wall);
             double busy = (cpuNanos() - start) / 1e9;

@@ -1,6 +1,5 @@
 package org.chancery.perf.gate;
 
-import org.chancery.audit.conformance.ConformanceService;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TimeZone;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;

@@ -1,10 +1,10 @@
 package org.chancery.perf.gate;
 
-import org.chancery.audit.conformance.ConformanceService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;

@@ -72,7 +72,8 @@ final class RegistrationReferenceData {
     }
 
     private static List<String[]> readCsv(String file) {
-        try (InputStream in = RegistrationReferenceData.class.getResourceAsStream("/org/chancery/processes/est/" + file)) {
+        try (InputStream in =
+                RegistrationReferenceData.class.getResourceAsStream("/org/chancery/processes/est/" + file)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.startsWith("#"))

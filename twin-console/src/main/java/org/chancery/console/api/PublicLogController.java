@@ -1,6 +1,5 @@
 package org.chancery.console.api;
 
-import org.chancery.audit.conformance.ConformanceService;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.ByteArrayOutputStream;
@@ -15,12 +14,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceService;
+import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.console.shell.ShardUrls;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.audit.conformance.ConformanceFinding;
-import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.TiledLogResources;
 import org.springframework.http.CacheControl;

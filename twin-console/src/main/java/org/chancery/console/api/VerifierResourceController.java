@@ -1,12 +1,12 @@
 package org.chancery.console.api;
 
-import org.chancery.audit.conformance.ConformanceService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.chancery.audit.CaseProofPage;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.engine.Engine;
 import org.chancery.ledger.WitnessStatus;
 import org.springframework.http.CacheControl;
@@ -56,7 +56,8 @@ class VerifierResourceController {
     @GetMapping("/judges.vkey")
     ResponseEntity<byte[]> conformanceKeys() {
         StringBuilder keys = new StringBuilder();
-        ConformanceService.of(engine.ledger().witnesses()).conformanceStatements()
+        ConformanceService.of(engine.ledger().witnesses())
+                .conformanceStatements()
                 .forEach(said -> keys.append(said.verifierKey()).append('\n'));
         return toResponse(keys.toString(), TEXT);
     }

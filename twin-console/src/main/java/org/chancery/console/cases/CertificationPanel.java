@@ -9,12 +9,12 @@ import com.vaadin.flow.component.html.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseCertificationService;
-import org.chancery.audit.conformance.CertificationStatus;
 
 /** Shows a case's certification: the signatures with their times, the findings and who recorded them. */
 class CertificationPanel extends Div {

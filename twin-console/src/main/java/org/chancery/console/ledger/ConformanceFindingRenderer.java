@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.console.shell.StructuredMessageParagraph;
 import org.chancery.console.shell.TermNameResolver;
 import org.chancery.engine.CaseCertificationService;
-import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.ledger.TextSanitizer;
 
 /** Renders a witness's findings as signed, adding a localised explanation if this node has the same finding. */

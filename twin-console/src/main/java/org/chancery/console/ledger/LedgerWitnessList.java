@@ -1,6 +1,5 @@
 package org.chancery.console.ledger;
 
-import org.chancery.audit.conformance.ConformanceService;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Anchor;
@@ -13,13 +12,14 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceService;
+import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ShardUrls;
 import org.chancery.ledger.CheckerFailure;
-import org.chancery.audit.conformance.ConformanceFinding;
-import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
 

@@ -1,6 +1,5 @@
 package org.chancery.console.observability;
 
-import org.chancery.audit.conformance.ConformanceService;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -11,9 +10,10 @@ import java.time.Instant;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.chancery.engine.Engine;
 import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.audit.conformance.ConformanceStatement;
+import org.chancery.engine.Engine;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.WitnessStatus;
 import tools.jackson.databind.json.JsonMapper;

@@ -68,7 +68,9 @@ public final class DemoAccounts {
                         "p-" + UUID.randomUUID(),
                         Map.of("zh", demo.zh(), "en", demo.en()),
                         demo.organisation(),
-                        ROLES_IMPLYING_CLERK.contains(demo.role()) ? Set.of(demo.role(), Role.CLERK) : Set.of(demo.role()),
+                        ROLES_IMPLYING_CLERK.contains(demo.role())
+                                ? Set.of(demo.role(), Role.CLERK)
+                                : Set.of(demo.role()),
                         demo.groups(),
                         true));
             }

@@ -35,7 +35,8 @@ class LoginConfiguration {
         LoginService logins = engine.logins();
         String node = engine.ledger().messaging().map(ClusterMessaging::self).orElse("engine-1");
         LoginAuditBuffer auditBuffer = new LoginAuditBuffer(report -> record(report, engine), node, clock);
-        accounts.setFederatedLookup(person -> auditBuffer.findFederatedAccount(person)
+        accounts.setFederatedLookup(person -> auditBuffer
+                .findFederatedAccount(person)
                 .or(() -> findFederatedAccount(logins, person))
                 .map(FederatedAccounts::fromJson));
         return auditBuffer;
@@ -113,7 +114,11 @@ class LoginConfiguration {
 
     @Bean
     PasskeyService passkeys(
-            Engine engine, AccountStore accounts, LoginTicketService tickets, LoginSessionRegistry sessionRegistry, Clock clock) {
+            Engine engine,
+            AccountStore accounts,
+            LoginTicketService tickets,
+            LoginSessionRegistry sessionRegistry,
+            Clock clock) {
         return new PasskeyService(engine.logins(), accounts, tickets, sessionRegistry, clock);
     }
 }

@@ -1,6 +1,5 @@
 package org.chancery.console.shell;
 
-import org.chancery.audit.conformance.ConformanceService;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.UIDetachedException;
@@ -22,12 +21,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.chancery.audit.conformance.ConformanceService;
+import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.ledger.ClusterMembership;
-import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.LedgerStatus.Peer;
 import org.chancery.ledger.LedgerStatus.Role;
 import org.chancery.ledger.TreeHead;

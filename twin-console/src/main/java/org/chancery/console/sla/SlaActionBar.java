@@ -72,8 +72,8 @@ class SlaActionBar extends Div {
                         reasons.stream()
                                 .filter(one -> one.name().equals(reason.value()))
                                 .findFirst()
-                                .orElseThrow(
-                                        () -> new EngineException.InvalidInput("ground", "clock.invalid-reason", Map.of())));
+                                .orElseThrow(() ->
+                                        new EngineException.InvalidInput("ground", "clock.invalid-reason", Map.of())));
         return new Div(reason, Widgets.muted(getTranslation("clock.pause.hint")), button("clock.pause", pause));
     }
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import org.chancery.audit.attestation.ConformanceStatementFactory;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceStatement;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
-import org.chancery.audit.attestation.ConformanceStatementFactory;
 import org.junit.jupiter.api.Test;
 
 /** Findings from several witnesses appear once on the ledger page, as either agreed or disputed. */

@@ -26,7 +26,11 @@ final class EventGatewayLintRule {
 
     private static void check(BpmnNode target, LintReport report) {
         if (target.is("receiveTask")) {
-            report.add(target, target.boundaryEvents().isEmpty() ? "unrunnable.event-gateway-receive-task" : "bpmn.event-gateway-boundary");
+            report.add(
+                    target,
+                    target.boundaryEvents().isEmpty()
+                            ? "unrunnable.event-gateway-receive-task"
+                            : "bpmn.event-gateway-boundary");
         } else if (!target.is("intermediateCatchEvent")
                 || !target.definitions().stream().map(BpmnNode::trigger).allMatch(ALLOWED_TRIGGERS::contains)) {
             report.add(target, "bpmn.event-gateway-target");

@@ -32,7 +32,9 @@ final class FlowConditionLintRule {
         } else if (flow.isDefault()) {
             report.add(flow.element(), "unrunnable.default-condition");
         } else if (onlyFlow) {
-            report.add(flow.element(), source.isActivity() ? "bpmn.single-conditional-flow" : "unrunnable.single-conditional-flow");
+            report.add(
+                    flow.element(),
+                    source.isActivity() ? "bpmn.single-conditional-flow" : "unrunnable.single-conditional-flow");
         } else {
             ExpressionSyntaxCheck.checkCondition(flow.condition().orElseThrow(), report);
         }

@@ -1,6 +1,5 @@
 package org.chancery.ledger.raft.backup;
 
-import org.chancery.ledger.witness.WitnessExtension;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,6 +33,7 @@ import org.chancery.ledger.raft.subjectkeys.SubjectKeyTable;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.MerkleProofVerifier;
+import org.chancery.ledger.witness.WitnessExtension;
 
 /**
  * Restores a node from its backup; see {@link LedgerBackup#restore}. The data directory is built under a temporary name

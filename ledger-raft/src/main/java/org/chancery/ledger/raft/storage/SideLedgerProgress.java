@@ -1,6 +1,5 @@
 package org.chancery.ledger.raft.storage;
 
-import org.chancery.ledger.SideLedgerService;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.chancery.ledger.SideLedgerAnchor;
+import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.CanonicalParser;
 
@@ -80,7 +80,9 @@ public record SideLedgerProgress(long next, long initialSize, Set<String> ledger
             return Optional.of(new SideLedgerProgress(
                     Long.parseLong(first[0]),
                     Long.parseLong(first[1]),
-                    Arrays.stream(first).filter(part -> part.matches(SideLedgerService.NAME_PATTERN)).collect(Collectors.toSet()),
+                    Arrays.stream(first)
+                            .filter(part -> part.matches(SideLedgerService.NAME_PATTERN))
+                            .collect(Collectors.toSet()),
                     anchors));
         } catch (RuntimeException torn) {
             return Optional.empty();

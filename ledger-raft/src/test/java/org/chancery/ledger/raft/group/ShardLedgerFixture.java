@@ -1,6 +1,5 @@
 package org.chancery.ledger.raft.group;
 
-import org.chancery.audit.conformance.ConformanceService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.util.UUID;
 import org.chancery.audit.conformance.CaseStatement;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.SideLedgerService;
@@ -77,7 +77,9 @@ public record ShardLedgerFixture(String name) {
                 .index();
         VoterGroupFixture.await(
                 "its seal",
-                () -> ConformanceService.of(shard.witnesses()).certificationStatus(name, leaf).isCertified());
+                () -> ConformanceService.of(shard.witnesses())
+                        .certificationStatus(name, leaf)
+                        .isCertified());
     }
 
     /** Waits until a receipt verifies with this main ledger key and the node's witness policy. */

@@ -1,6 +1,5 @@
 package org.chancery.ledger.raft.group;
 
-import org.chancery.audit.conformance.ConformanceService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
+import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
@@ -94,7 +94,8 @@ class ShardLedgersIT {
             assertEveryNodeWritesSubjectKeys();
             nodes.running()
                     .keySet()
-                    .forEach(node -> ConformanceService.of(shard(EAST, node).witnesses()).startChecking(ShardLedgerFixture::createChecker));
+                    .forEach(node -> ConformanceService.of(shard(EAST, node).witnesses())
+                            .startChecking(ShardLedgerFixture::createChecker));
             ShardLedgerFixture.appendCertifiedCase(shard(EAST, "voter-2"));
             assertFollowerBackupIsComplete();
             assertIdleShardIsSignedWithNewKey();

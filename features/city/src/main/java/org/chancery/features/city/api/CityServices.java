@@ -20,6 +20,7 @@ public record CityServices(
 
     /** @throws EngineException.NotPermitted unless the actor is a city operator, analyst, auditor or administrator */
     public static void requireReadAccess(Actor actor) {
-        actor.requireRole("city.read-not-permitted", Role.CITY_OPERATOR, Role.ANALYST, Role.AUDITOR, Role.ADMINISTRATOR);
+        actor.requireRole(
+                "city.read-not-permitted", Role.CITY_OPERATOR, Role.ANALYST, Role.AUDITOR, Role.ADMINISTRATOR);
     }
 }

@@ -37,8 +37,8 @@ class CityScenariosTest {
     @BeforeAll
     static void open() {
         Clock clock = new MovableClock(Instant.parse("2026-12-28T00:00:00Z"));
-        EngineConfig config = new EngineConfig(
-                "engine-1", new EngineConfig.Database.Memory(), clock, SERVICES, Map.of(), false);
+        EngineConfig config =
+                new EngineConfig("engine-1", new EngineConfig.Database.Memory(), clock, SERVICES, Map.of(), false);
         engine = EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
     }
 

@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.console.ManuallySetClock;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
@@ -27,8 +29,6 @@ import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.models.CityServiceBundles;
 import org.chancery.features.city.twin.node.TwinNode;
 import org.chancery.features.city.twin.simulation.SimulatedCity;
-import org.chancery.audit.conformance.ConformanceChecker;
-import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.rules.TestCalendar;
 
 /**

@@ -32,7 +32,11 @@ class HeatMapPanel extends Div {
     private Stream<Note> legend(HeatMapMode mode) {
         return switch (mode) {
             case DURATION ->
-                Stream.of(TargetStatus.OVER, TargetStatus.SOMETIMES_OVER, TargetStatus.WITHIN, TargetStatus.NOT_ASSESSED)
+                Stream.of(
+                                TargetStatus.OVER,
+                                TargetStatus.SOMETIMES_OVER,
+                                TargetStatus.WITHIN,
+                                TargetStatus.NOT_ASSESSED)
                         .map(status -> HeatMapMode.statusNote(status, getTranslation("figures.legend." + status)));
             case FREQUENCY ->
                 Stream.of("often-1", "often-2", "often-3")

@@ -30,7 +30,8 @@ abstract class CityDetailPanel extends Section {
     /** Returns the panel for the selection, or empty if nothing is selected. */
     static Optional<CityDetailPanel> of(CityContext context, CityViewLocation location) {
         if (location.has(Param.ENTITY)) {
-            return Optional.of(location.has(Param.READING) ? new ReadingProofPanel(context) : new CityEntityPanel(context));
+            return Optional.of(
+                    location.has(Param.READING) ? new ReadingProofPanel(context) : new CityEntityPanel(context));
         }
         if (location.has(Param.ALERT)) {
             return Optional.of(new AlertPanel(context));

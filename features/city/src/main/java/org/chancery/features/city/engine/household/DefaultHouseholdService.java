@@ -82,7 +82,11 @@ public final class DefaultHouseholdService implements HouseholdService {
     @Override
     public List<Tenancy> tenancies(Actor actor, String device) {
         actor.requireRole(
-                "households.read-not-permitted", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.AUDITOR, Role.DATA_OFFICER);
+                "households.read-not-permitted",
+                Role.ADMINISTRATOR,
+                Role.CITY_OPERATOR,
+                Role.AUDITOR,
+                Role.DATA_OFFICER);
         return transactions.run(connection -> tenancies(connection, device, actor.hasRole(Role.DATA_OFFICER)));
     }
 

@@ -49,7 +49,8 @@ final class ExternalBrokerClient implements IngestBroker {
     private long nextAttemptNanos = System.nanoTime();
     private volatile boolean failureLogged;
 
-    ExternalBrokerClient(IngestConfig.External config, IngestQueue queue, DeviceFaultThrottle faults, InstantSource clock) {
+    ExternalBrokerClient(
+            IngestConfig.External config, IngestQueue queue, DeviceFaultThrottle faults, InstantSource clock) {
         this.settings = new MqttClientSettings(
                 config.host(),
                 config.port(),
