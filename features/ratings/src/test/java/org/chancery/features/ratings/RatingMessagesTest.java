@@ -43,6 +43,7 @@ class RatingMessagesTest {
                 keys.addAll(find(KEY, 1, Files.readString(source)));
             }
         }
+        keys.remove("ratings.css"); // a file name
         assertThat(keys).contains("rating.recused", "rate.title").isSubsetOf(english.keySet());
     }
 
