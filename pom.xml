@@ -69,7 +69,8 @@
 
     <!-- Tests are short and share few cores: the optimizing compiler would cost them more than it saves. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${test.memory} ${test.keys}</test.jvm>
-    <test.memory>${test.classes} -XX:+UseParallelGC -XX:MetaspaceSize=256m ${test.pages} "-Djava.io.tmpdir=${test.folder}"</test.memory>
+    <!-- A small young generation reuses memory. In a virtual machine, touching a new gigabyte can take two seconds. -->
+    <test.memory>${test.classes} -XX:+UseParallelGC -XX:MaxNewSize=256m -XX:MetaspaceSize=256m ${test.pages} "-Djava.io.tmpdir=${test.folder}"</test.memory>
     <test.pages/>
     <!-- Each short test JVM loads tens of thousands of classes. DistributionIT runs the product with verification. -->
     <test.classes>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.classes>
@@ -394,7 +395,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Each JVM touches gigabytes of new memory, and page faults are expensive, especially in a virtual machine. -->
+      <!-- Page faults are expensive, especially in a virtual machine. -->
       <id>linux</id>
       <activation>
         <os>

@@ -12,6 +12,11 @@
   <description>The parent of the feature modules. See docs/tutorials/add-a-feature-module.md.</description>
   <packaging>pom</packaging>
 
+  <properties>
+    <!-- Two features are tested at a time. A small one would spend more on starting a second JVM than it saves. -->
+    <test.forks>1</test.forks>
+  </properties>
+
   <modules>
     <module>ratings</module>
     <module>city</module>

@@ -78,8 +78,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- These tests mostly wait for elections. -->
-          <forkCount>4</forkCount>
+          <!-- These tests mostly wait for elections. The longest, ClusterKeyRotationIT, must start early. -->
+          <forkCount>5</forkCount>
+          <runOrder>reversealphabetical</runOrder>
           <environmentVariables>
             <!-- SoftHSM's configuration file, which a test writes. -->
             <SOFTHSM2_CONF>${project.build.directory}/softhsm/softhsm2.conf</SOFTHSM2_CONF>

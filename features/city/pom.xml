@@ -11,6 +11,10 @@
   <name>Chancery :: city</name>
   <description>The digital twin of the city, its screens and its services (ADR 0048).</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.jena</groupId>

@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.testkit.TestJvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -91,14 +92,7 @@ class ExternalWitnessIT {
     }
 
     private static Process start(Class<?> program, Path output, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Duser.language=en",
-                "-cp",
-                System.getProperty("java.class.path"),
-                program.getName()));
+        List<String> command = TestJvm.command(program, "-Duser.language=en");
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)

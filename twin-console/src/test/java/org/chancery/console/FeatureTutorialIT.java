@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.testkit.TestJvm;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -89,9 +90,7 @@ class FeatureTutorialIT {
     }
 
     private Process chancery(String... arguments) throws IOException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        ProcessBuilder builder = new ProcessBuilder(
-                java, "-XX:TieredStopAtLevel=1", "-cp", classPath(), ChanceryCommand.class.getName());
+        ProcessBuilder builder = new ProcessBuilder(TestJvm.command(ChanceryCommand.class, "-cp", classPath()));
         builder.command().addAll(List.of(arguments));
         builder.command().add("--data=" + directory.resolve("data"));
         return builder.redirectErrorStream(true)

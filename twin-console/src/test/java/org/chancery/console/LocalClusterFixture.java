@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.testkit.TestJvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -90,16 +91,7 @@ final class LocalClusterFixture implements AutoCloseable {
 
     /** @param name the name under which the output is saved */
     Process start(String name, Map<String, String> environment, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-D" + QuietLedgerFixture.DEFER_LOGIN_RECORDS,
-                "-Dchancery.direct-deployment=true",
-                "-cp",
-                System.getProperty("java.class.path"),
-                ChanceryCommand.class.getName()));
-        command.addAll(1, buildSettings());
+        List<String> command = TestJvm.command(ChanceryCommand.class, "-D" + QuietLedgerFixture.DEFER_LOGIN_RECORDS, "-Dchancery.direct-deployment=true");
         command.addAll(Arrays.asList(arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -108,13 +100,6 @@ final class LocalClusterFixture implements AutoCloseable {
         Process process = builder.start();
         processes.put(name, process);
         return process;
-    }
-
-    /** Returns the build's {@code test.keys} and {@code test.pages} options, which the command passes to its nodes. */
-    private static List<String> buildSettings() {
-        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(setting -> setting.matches("-Dkeystore.*|.*HugePages|-Xlog:pagesize.*"))
-                .toList();
     }
 
     String readOutput(String name) throws IOException {

@@ -54,7 +54,7 @@ public final class ChildJvms {
     private static List<String> inheritedOptions() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option ->
-                        option.matches("-Dkeystore.*|.*HugePages|-Xlog:pagesize.*|.*DiagnosticVM.*|.*Bytecode.*"))
+                        option.matches(".*(Dkeystore|HugePages|pagesize|DiagnosticVM|Bytecode|CodeCache|Metaspace).*"))
                 .toList();
     }
 

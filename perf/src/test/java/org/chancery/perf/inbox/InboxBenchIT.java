@@ -1,5 +1,6 @@
 package org.chancery.perf.inbox;
 
+import org.chancery.testkit.TestJvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class InboxBenchIT {
         Path application = Path.of(System.getProperty("chancery.test.application"));
         List<String> output = new ArrayList<>();
 
-        new InboxBench(application, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), directory)
+        new InboxBench(application, TestJvm.options(), directory)
                 .measure(300, 70, 1, output::add);
 
         // One extra case is open: the template from which the others are copied.

@@ -1,5 +1,6 @@
 package org.chancery.console.verify;
 
+import org.chancery.testkit.TestJvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
@@ -214,14 +215,8 @@ class SupersededReceiptIT {
 
     private static String runCliVerifier(List<Path> files) throws Exception {
         Path policy = Files.writeString(directory.resolve("log.policy"), signers.policy());
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Duser.language=en",
-                "-cp",
-                System.getProperty("java.class.path"),
-                VerifyCommand.class.getName(),
-                "--policy",
-                policy.toString()));
+        List<String> command = TestJvm.command(VerifyCommand.class, "-Duser.language=en");
+command.addAll(List.of("--policy", policy.toString()));
         files.forEach(file -> command.add(file.toString()));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
