@@ -109,7 +109,7 @@ final class IdempotentCommandExecutor {
                     notCurrent.isDatabaseUnavailable() || isRecorded(id) ? unknown : notCurrent;
                 case EngineException.NoQuorum noQuorum -> isRecorded(id) ? unknown : noQuorum;
                 case EngineException.UnknownOutcome unknownOutcome -> unknownOutcome;
-                case EngineException.DiskFull full -> full;
+                case EngineException.DiskFull full -> isRecorded(id) ? unknown : full;
                 case EngineException.Failed failed -> isLeader() && !isRecorded(id) ? failed : unknown;
                 case EngineException rejection ->
                     sawCurrentState(id) ? rejection : new EngineException.NotCurrent(null);

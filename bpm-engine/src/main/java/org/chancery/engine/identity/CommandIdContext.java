@@ -20,16 +20,17 @@ public final class CommandIdContext {
         this.id = id;
     }
 
-    /** Runs a command with an unused id. May be nested in a command that has the same id. */
+    /** Runs a command with an unused id. May be nested in another command. */
     public static <T> T runWith(UUID id, Supplier<T> command) {
         if (next().filter(id::equals).isPresent()) {
             return command.get();
         }
-        CURRENT.set(new CommandIdContext(id));
+        CommandIdContext outer = CURRENT.get();
+CURRENT.set(new CommandIdContext(id));
         try {
             return command.get();
         } finally {
-            CURRENT.remove();
+            CURRENT.set(outer);
         }
     }
 

@@ -30,7 +30,10 @@ public interface CaseExtension extends EngineModule {
     /** Called on the applicant's node after the submission has committed, also if it was a retry. Must not throw. */
     default void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {}
 
-    /** Returns an error code if the user must not open the case or its tasks, although their groups allow it. */
+    /**
+     * Returns an error code if the user must not open the case or its tasks, although their groups allow it. Not called
+     * for the applicant, for roles that see all cases, or for the case list.
+     */
     default Optional<String> vetoAccess(Connection connection, CaseEntity subject, Actor user) {
         return Optional.empty();
     }

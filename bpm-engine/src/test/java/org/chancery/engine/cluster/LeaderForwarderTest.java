@@ -311,7 +311,8 @@ class LeaderForwarderTest {
     static Stream<RuntimeException> failuresAfterTheRecord() {
         return Stream.of(
                 new EngineException.NoQuorum(null),
-                new EngineException.Failed("what was done could not be read", null),
+new EngineException.DiskFull(null),
+new EngineException.Failed("what was done could not be read", null),
                 new IllegalStateException("a fault of the program"));
     }
 
@@ -323,6 +324,20 @@ class LeaderForwarderTest {
         assertThatThrownBy(() -> leader.execute(UUID.randomUUID(), () -> CLAIM, true))
                 .isInstanceOf(EngineException.UnknownOutcome.class);
     }
+
+@Test
+void nestedCommandLeavesTheOuterCommandItsId() {
+    UUID outer = UUID.randomUUID();
+
+    UUID recorded = CommandIdContext.runWith(outer, () -> {
+        CommandIdContext.runWith(UUID.randomUUID(), CommandIdContext::next);
+        return CommandIdContext.nextOrRandom();
+    });
+
+    assertThat(recorded).isEqualTo(outer);
+    assertThat(CommandIdContext.next()).isEmpty();
+}
+
 
     @Test
     void rejectionIsReturnedImmediatelyAndUnchanged() {
