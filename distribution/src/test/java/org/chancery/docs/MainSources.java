@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.testkit.GeneratedPage;
 
-/** Finds main sources and resources in all Maven modules, so that the generators need no list of modules. */
+/** Finds main sources and resources in all shipped modules, so that the generators need no list of modules. */
 public final class MainSources {
 
     private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
@@ -59,8 +59,15 @@ public final class MainSources {
         List<Path> modules = new ArrayList<>(List.of(parent));
         Matcher child = MODULE.matcher(Files.readString(parent.resolve("pom.xml")));
         while (child.find()) {
-            modules.addAll(modules(parent.resolve(child.group(1))));
+            if (!parent.endsWith("features") || isShipped(child.group(1))) {
+modules.addAll(modules(parent.resolve(child.group(1))));
+}
         }
         return modules;
     }
+
+
+private static boolean isShipped(String feature) throws IOException {
+return Files.readString(GeneratedPage.repositoryRoot().resolve("distribution/pom.xml")).contains("<artifactId>" + feature + "</artifactId>");
+}
 }

@@ -24,9 +24,9 @@ class LegalClockTest {
 
     @ParameterizedTest(name = "{0} + {1} working days = {2}: {3}")
     @CsvSource({
-        "2026-11-23T09:00, 1, 2026-11-24, P01 promised",
-        "2026-11-23T09:00, 3, 2026-11-26, P01 statutory",
-        "2026-11-23T09:00, 20, 2026-12-21, P02 disclosure",
+        "2026-11-23T09:00, 1, 2026-11-24, registration promised",
+        "2026-11-23T09:00, 3, 2026-11-26, registration statutory",
+        "2026-11-23T09:00, 20, 2026-12-21, disclosure",
         "2026-11-23T23:59, 1, 2026-11-24, late on the day is still that day",
         "2026-11-27T09:00, 1, 2026-11-30, a weekend is not counted",
         "2026-11-28T09:00, 1, 2026-11-30, filed on a Saturday",

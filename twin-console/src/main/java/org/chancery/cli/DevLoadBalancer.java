@@ -62,8 +62,8 @@ final class DevLoadBalancer implements AutoCloseable {
     /** @param failoverTimeout how long a node may be unready before traffic moves to a ready one */
     static DevLoadBalancer open(ServerSocket serverSocket, List<NodeProcess> nodes, Duration failoverTimeout) {
         DevLoadBalancer open = new DevLoadBalancer(serverSocket, nodes, failoverTimeout);
-        DaemonThreads.named("front-door").start(open::accept);
-        DaemonThreads.named("front-door-watch").start(open::monitorReadiness);
+        DaemonThreads.named("load-balancer").start(open::accept);
+        DaemonThreads.named("load-balancer-watch").start(open::monitorReadiness);
         return open;
     }
 

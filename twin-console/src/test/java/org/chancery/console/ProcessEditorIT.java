@@ -114,7 +114,7 @@ class ProcessEditorIT {
     void analystChangesAProcessAndLosesNothing() throws IOException {
         draft = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "2027");
         ProcessEditorPage modeler = new ProcessEditorPage(console.openAs("analyst"));
-        measure("P01 is interactive, nothing cached", () -> modeler.open(draft, "est.bpmn", "register"));
+        measure("The editor is interactive, nothing cached", () -> modeler.open(draft, "est.bpmn", "register"));
         checkViewingCreatesNoRevision(modeler);
         moveRenameAndSetTarget(modeler);
         addTemplateStepAndComment(modeler);
@@ -137,7 +137,7 @@ class ProcessEditorIT {
         page.locator("[data-tab=timeline]").click();
         page.waitForURL(url -> url.contains("timeline"));
         assertThat(drafts.get(analyst, draft).revision()).isEqualTo(1);
-        measure("P01 is interactive again", () -> modeler.open(draft, "est.bpmn", "register"));
+        measure("The editor is interactive again", () -> modeler.open(draft, "est.bpmn", "register"));
     }
 
     private void moveRenameAndSetTarget(ProcessEditorPage modeler) {

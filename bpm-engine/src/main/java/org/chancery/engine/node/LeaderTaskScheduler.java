@@ -23,7 +23,7 @@ public final class LeaderTaskScheduler implements AutoCloseable {
     /** @param tasks each must be safe to run again at any time */
     LeaderTaskScheduler(List<Runnable> tasks, Duration interval) {
         this.tasks = List.copyOf(tasks);
-        this.executor = DaemonThreads.scheduler("rounds");
+        this.executor = DaemonThreads.scheduler("leader-tasks");
         executor.scheduleWithFixedDelay(this::runAll, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 

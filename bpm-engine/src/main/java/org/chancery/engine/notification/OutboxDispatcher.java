@@ -79,7 +79,7 @@ public final class OutboxDispatcher implements Runnable {
     @Override
     public void run() {
         if (running.compareAndSet(false, true)) {
-            DaemonThreads.named("courier-" + channel.name()).start(this::drain);
+            DaemonThreads.named("outbox-" + channel.name()).start(this::drain);
         }
     }
 

@@ -44,7 +44,7 @@ final class LeaderEligibilityMonitor implements AutoCloseable {
             ClusterMessaging members, LeadershipCandidacy candidacy, BooleanSupplier differs) {
         LeaderEligibilityMonitor monitor = new LeaderEligibilityMonitor(members, candidacy, differs);
         members.registerHandler(TOPIC, request -> candidacy.canWrite() && !differs.getAsBoolean() ? YES : NO);
-        DaemonThreads.named("standing-back").start(monitor::run);
+        DaemonThreads.named("leader-eligibility").start(monitor::run);
         return monitor;
     }
 

@@ -98,7 +98,7 @@ public final class RecoveryCoordinator implements AutoCloseable {
         this.ledgerIdentity = new LedgerIdentityCheck(ledger, database, gate.appliedLeaves());
         this.replay = new LeafReplayer(ledger, database, gate.schema(), gate.appliedLeaves());
         this.databaseIdentity = new DatabaseIdentityCheck(database, gate.appliedLeaves(), gate.schema());
-        this.thread = DaemonThreads.named("gate-keeper").unstarted(this::runLoop);
+        this.thread = DaemonThreads.named("gate-recovery").unstarted(this::runLoop);
     }
 
     public void start() {

@@ -23,7 +23,7 @@ public final class PrerequisiteRunner {
 
     static <T> T call(Supplier<T> prerequisite) {
         try {
-            return CompletableFuture.supplyAsync(prerequisite, DaemonThreads.named("beforehand")::start)
+            return CompletableFuture.supplyAsync(prerequisite, DaemonThreads.named("prerequisite")::start)
                     .join();
         } catch (CompletionException e) {
             throw switch (e.getCause()) {

@@ -137,7 +137,7 @@ final class ConformanceSession implements Closeable {
         } catch (RuntimeException e) {
             // An unreadable entry never counts as conformant, and must not stop the witness.
             return List.of(new ConformanceFinding.Unchecked(
-                    leaf, "the judge failed: " + e.getClass().getSimpleName()));
+                    leaf, "the checker failed: " + e.getClass().getSimpleName()));
         }
         return results.stream()
                 .filter(finding -> !(finding instanceof ConformanceFinding.Conformant))

@@ -139,7 +139,7 @@ class ConformanceAttestorTest {
                 .containsExactly(
                         new ConformanceFinding.Deviation("case", 1, "Task", "skipped"),
                         new ConformanceFinding.Unchecked(3, "withheld"),
-                        new ConformanceFinding.Unchecked(4, "the judge failed: IllegalStateException"));
+                        new ConformanceFinding.Unchecked(4, "the checker failed: IllegalStateException"));
         ConformanceNote note = ConformanceNote.parse(attested.note());
         assertThat(note.head()).isEqualTo(new TreeHead(6, tree.root(6)));
         assertThat(note.matchesFindings(attested.findings())).isTrue();

@@ -27,7 +27,7 @@ public final class StaffSynchronizer implements AutoCloseable {
 
     private final Supplier<List<Actor>> accounts;
     private final Consumer<List<Actor>> enrol;
-    private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("staff-roll");
+    private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("staff-sync");
     private final Set<Actor> enrolled = new HashSet<>();
 
     /** @param enrol see {@link org.chancery.engine.OrganisationService#enrol} */

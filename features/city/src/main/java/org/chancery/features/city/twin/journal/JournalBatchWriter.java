@@ -68,7 +68,7 @@ public final class JournalBatchWriter implements AutoCloseable {
         this.clock = clock;
         this.minInterval = minInterval.toNanos();
         this.nextWriteNanos = System.nanoTime() - BURST * this.minInterval;
-        this.thread = DaemonThreads.named("twin-scribe").start(this::run);
+        this.thread = DaemonThreads.named("twin-journal").start(this::run);
     }
 
     /**
