@@ -72,9 +72,9 @@ class NotificationsIT {
         Page chinese = console.openAs("founder");
         Page english = console.openAs("founder", "en", ColorScheme.LIGHT, 1280, 800);
         checkNotifications(chinese, number);
-        english.navigate("notices");
+        english.navigate("notifications");
         assertThat(english.locator(".told li").first()).containsText("Your case is closed: Refused");
-        screens.check(english, "notices", "en");
+        screens.check(english, "notifications", "en");
         press(chinese, "标为已读", chinese.getByText("0 条未读").and(chinese.getByRole(AriaRole.STATUS)));
         assertThat(english.locator(".told-bar [role=status]")).hasText("0 unread");
         assertThat(english.locator(".unread-count")).isHidden();
@@ -84,7 +84,7 @@ class NotificationsIT {
     }
 
     private void checkNotifications(Page founder, String number) throws Exception {
-        founder.navigate("notices");
+        founder.navigate("notifications");
         assertThat(founder.locator(".unread-count")).hasText("1 条未读");
         founder.locator("#contact-mail").fill("chen");
         founder.getByText("发送验证码").click();
@@ -115,6 +115,6 @@ class NotificationsIT {
         assertThat(mails[0].getContent().toString()).contains("已收件", "前告知进展");
         assertThat(mails[1].getContent().toString()).contains("已办结", "行政复议");
         assertThat(mails[1].getAllRecipients()[0].toString()).isEqualTo(ADDRESS);
-        screens.check(founder, "notices", "zh-CN");
+        screens.check(founder, "notifications", "zh-CN");
     }
 }

@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 record NotificationsConsoleModule(Engine engine, UiChangeBroadcaster live) implements ConsoleModule {
 
-    private static final String PATH = "notices";
+    private static final String PATH = "notifications";
 
     @Override
     public List<NavigationItem> navigationItems() {

@@ -32,7 +32,7 @@ import org.chancery.engine.NotificationService;
 import org.chancery.engine.ShardRegistry;
 
 /** Lists an applicant's notifications, newest first, and their delivery channels. The list size is in the URL. */
-@Route("notices")
+@Route("notifications")
 @RolesAllowed("APPLICANT")
 public class NotificationsView extends AbstractConsoleView implements BeforeEnterObserver {
 

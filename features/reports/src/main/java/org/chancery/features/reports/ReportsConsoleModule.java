@@ -22,13 +22,13 @@ class ReportsConsoleModule implements ConsoleModule {
     public List<NavigationItem> navigationItems() {
         Set<Actor.Role> roles = Set.of(SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR);
         return List.of(
-                new NavigationItem("nav.figures", "figures", Group.SUPERVISION, "chart", roles, -2),
+                new NavigationItem("nav.figures", "statistics", Group.SUPERVISION, "chart", roles, -2),
                 new NavigationItem("nav.heatmap", "heatmap", Group.SUPERVISION, "heat", roles, -2),
                 new NavigationItem("nav.insights", "insights", Group.SUPERVISION, "search", roles, -2));
     }
 
     @Override
     public Map<Actor.Role, String> homePages() {
-        return Map.of(SUPERVISOR, "figures");
+        return Map.of(SUPERVISOR, "statistics");
     }
 }

@@ -161,7 +161,7 @@ class ProcessMiningIT {
     private static void checkEveryRoute() throws Exception {
         RegistrationCaseFixture.submit(console, "乌鲁木齐白杨软件有限公司"); // operators see where open cases wait
         List<RouteCheck> checks = List.of(
-                new RouteCheck("operator", "figures", "", "#closed .tile-amount"),
+                new RouteCheck("operator", "statistics", "", "#closed .tile-amount"),
                 new RouteCheck("operator", "heatmap", "?service=est", "[data-container-id] .heat-note"),
                 new RouteCheck("analyst", "insights", "?service=est", "#variants tbody tr, .empty"));
         RouteCheck.assertCoverPackage("org.chancery.features.reports", checks);

@@ -95,7 +95,7 @@ class ReportScreensIT {
         page.locator("[data-choice=model] a").last().click();
         assertThat(page.locator(".empty")).containsText("没有完成的环节");
 
-        page.navigate("figures?window=1h");
+        page.navigate("statistics?window=1h");
         assertThat(page.locator("#closed .tile-amount").first()).hasText("1");
         screens.check(page, "figures", "zh-CN");
     }
@@ -115,7 +115,7 @@ class ReportScreensIT {
         Page page = console.openAs("supervisor", "en", ColorScheme.LIGHT, 1280, 800);
         page.navigate("heatmap?service=est");
         assertThat(page.locator("[data-step]")).hasCount(2);
-        page.navigate("figures");
+        page.navigate("statistics");
         assertThat(page.locator("#open .tile-amount")).hasText(new String[] {"1", "0", "0", "0", "0"});
         screens.check(page, "figures", "en");
         assertThat(page.request().get("exports/open.csv").text()).containsPattern("\"est\",\"[^\"]+\",1,0,0,0,0\r\n");
@@ -145,7 +145,7 @@ class ReportScreensIT {
         assertThat(search).hasValue("?");
         assertThat(help).isHidden();
 
-        Locator reportsLink = page.locator(".navigation a[href=figures]");
+        Locator reportsLink = page.locator(".navigation a[href=statistics]");
         page.keyboard().press(reportsLink.getAttribute("aria-keyshortcuts").replaceAll("\\d", "Digit$0"));
         page.locator("#closed").waitFor();
         page.keyboard().press("Control+Alt+l");
@@ -193,7 +193,7 @@ class ReportScreensIT {
         page.locator("input[name=password]").fill(ConsoleFixture.PASSWORD);
         page.locator("input[name=password]").press("Enter");
         page.waitForURL(url -> !url.contains("login"));
-        page.navigate("figures");
+        page.navigate("statistics");
         assertThat(page.locator("[data-icon=type]")).hasAttribute("aria-pressed", "true");
         assertThat(page.locator("body")).hasCSS("font-size", "20px");
 

@@ -31,7 +31,7 @@ import org.chancery.features.reports.api.StatisticsService.OpenCases;
 import org.chancery.features.reports.api.StatisticsService.Period;
 
 /** Reports deadline compliance for open cases and for those closed in a period, by service and over time. */
-@Route("figures")
+@Route("statistics")
 @RolesAllowed({"SUPERVISOR", "ANALYST", "PROCESS_OPERATOR", "AUDITOR"})
 public class SlaReportView extends AbstractReportView {
 
