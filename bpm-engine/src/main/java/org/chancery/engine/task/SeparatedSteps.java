@@ -63,8 +63,4 @@ final class SeparatedSteps {
     boolean contains(ProcessStepRef step) {
         return separate.containsKey(step);
     }
-
-    boolean isEmpty() {
-        return separate.isEmpty();
-    }
 }

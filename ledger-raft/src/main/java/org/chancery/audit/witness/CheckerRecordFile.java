@@ -221,10 +221,6 @@ final class CheckerRecordFile implements Closeable {
         }
     }
 
-    Path file() {
-        return file;
-    }
-
     @Override
     public synchronized void close() throws IOException {
         in.close();

@@ -137,10 +137,4 @@ public class FormPanel extends Div {
         page.executeJs("document.title = $0 + document.title.replace($0, '')", error);
         summary.addDetachListener(detached -> page.executeJs("document.title = document.title.replace($0, '')", error));
     }
-
-    /** Shows a message above the form. */
-    public void showBanner(MessageBanner banner) {
-        feedback.removeAll();
-        feedback.add(banner);
-    }
 }

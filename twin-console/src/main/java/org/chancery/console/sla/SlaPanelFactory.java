@@ -27,12 +27,6 @@ public record SlaPanelFactory(
         return new SlaPanel(this, Optional.empty());
     }
 
-    public SlaPanel create(String caseNumber) {
-        SlaPanel panel = create();
-        panel.show(caseNumber);
-        return panel;
-    }
-
     /** Creates a panel for a task's case. A task limit measured in hours is shown instead of the case's days. */
     public SlaPanel create(UserTaskService.Task task) {
         SlaPanel panel = new SlaPanel(

@@ -48,10 +48,4 @@ public interface DigitalTwin {
      * Returns the errors of invalid rule tables, by decision, in English. The last valid version, if any, stays active.
      */
     Map<String, String> ruleTableErrors(Actor actor);
-
-    /**
-     * Registers a listener that runs on the apply thread after each change and must return immediately. Close the
-     * handle to unsubscribe.
-     */
-    AutoCloseable onChange(Runnable listener);
 }

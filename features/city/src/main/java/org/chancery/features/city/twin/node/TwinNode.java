@@ -170,11 +170,6 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
         return ruleEngine.tableErrors();
     }
 
-    @Override
-    public AutoCloseable onChange(Runnable listener) {
-        return replica.subscribe(events -> listener.run());
-    }
-
     private <T extends AutoCloseable> T register(T component) {
         components.push(component);
         return component;

@@ -26,8 +26,6 @@ import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
  */
 public final class CitySimulation implements AutoCloseable {
 
-    public static final Duration RUSH_HOUR_DURATION = Duration.ofSeconds(TrafficDemand.RUSH_SECONDS);
-
     final SimulationSetup setup;
     final Clock clock;
 

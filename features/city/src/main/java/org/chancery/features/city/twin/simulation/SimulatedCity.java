@@ -21,9 +21,6 @@ import org.chancery.features.city.twin.TwinReadModel;
  */
 public final class SimulatedCity implements TrafficForecastService, AutoCloseable {
 
-    /** The length of a rush hour. Without intervention, congestion clears about twenty minutes later. */
-    public static final Duration RUSH_HOUR_DURATION = CitySimulation.RUSH_HOUR_DURATION;
-
     public enum TripType {
         /** By car, from one end of the corridor to the other, including via the detour. */
         CORRIDOR,
@@ -100,11 +97,6 @@ public final class SimulatedCity implements TrafficForecastService, AutoCloseabl
      */
     public void steps(int count, Runnable tick) {
         runner.orElseThrow().steps(count, tick);
-    }
-
-    /** Applies a command directly to a device, as if received over MQTT; see {@link DeviceUplink.Actuator}. */
-    public Optional<String> applyCommand(String device, String attribute, String value) {
-        return simulation.applyCommand(device, attribute, value);
     }
 
     /** Returns the active trips and the last 50,000 finished since SUMO started; empty for a recording. */

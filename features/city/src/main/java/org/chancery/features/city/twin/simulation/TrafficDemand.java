@@ -16,7 +16,10 @@ record TrafficDemand(long departureSeed, double peakFlow) {
     /** The time simulated before the first report, so that the streets are not empty. */
     static final int WARM_UP_SECONDS = 300;
 
-    /** The length of a rush hour. One starts after the warm-up, and again in every cycle. */
+    /**
+     * The length of a rush hour. One starts after the warm-up, and again in every cycle. Without intervention,
+     * congestion clears about twenty minutes later.
+     */
     static final int RUSH_SECONDS = 35 * 60;
 
     static final int CYCLE_SECONDS = 60 * 60;
