@@ -43,7 +43,7 @@ public class AuditView extends AbstractConsoleView implements BeforeEnterObserve
     private final transient UiChangeBroadcaster live;
     private final Div choice = new Div();
     private final Div integrity = new Div();
-    private final Div result = new Div();
+    private final Div result = Widgets.box("audit-result");
     private final NativeButton run;
     private transient Engine engine;
 
@@ -62,7 +62,6 @@ public class AuditView extends AbstractConsoleView implements BeforeEnterObserve
         addClassName("wide");
         Paragraph lead = Widgets.lead(t("audit.lead"));
         run = new ActionButton(t("audit.run"), this::start).primary();
-        result.addClassName("audit-result");
         add(new H1(t("audit.title")), lead, choice, run, result, integrity);
     }
 

@@ -37,7 +37,7 @@ public class BacktestView extends AbstractDraftView {
     private final transient Clock clock;
     private final BacktestOptionsForm form = new BacktestOptionsForm(this::start);
     private final Div results = new Div();
-    private final Div page = new Div();
+    private final Div page = Widgets.box("backtest");
     private transient DraftSession draft;
 
     public BacktestView(WorkbenchContext context, Clock clock) {
@@ -48,7 +48,6 @@ public class BacktestView extends AbstractDraftView {
         Stream.of("taken", "verdicts", "assumed", "which", "limits")
                 .forEach(part -> method.add(new Paragraph(t("backtest.method." + part))));
         NativeDetails details = Widgets.styled(new NativeDetails(t("backtest.method"), method), "backtest-method");
-        page.addClassName("backtest");
         page.add(lead, form, results, details);
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
@@ -26,8 +27,8 @@ public class CaseProgressPanel extends Section {
     private final transient DisplayNameResolver people;
     private final String number;
     private final CaseDiagram diagram;
-    private final Paragraph model = new Paragraph();
-    private final Div steps = new Div();
+    private final Paragraph model = Widgets.styled(new Paragraph(), "hint", "task-model");
+    private final Div steps = Widgets.box("task-trail");
     private final Section history = new Section();
     private transient Optional<List<CaseService.Step>> shown = Optional.empty();
 
@@ -44,9 +45,7 @@ public class CaseProgressPanel extends Section {
         this.people = people;
         this.number = number;
         diagram = new CaseDiagram(engine, texts);
-        model.addClassNames("hint", "task-model");
         add(new H3(getTranslation("case.where")), diagram, model);
-        steps.addClassName("task-trail");
         history.add(new H3(getTranslation("trail.title")), steps);
         refresh();
         live.subscribe(this, this::refresh);

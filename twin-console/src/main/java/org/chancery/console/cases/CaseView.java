@@ -59,14 +59,14 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
     private final transient ModelTextCache texts;
     private final transient DateTimeFormats time;
     private final transient DisplayNameResolver people;
-    private final Div historyBanner = new Div();
+    private final Div historyBanner = Widgets.box("case-past");
     private final CaseHeader header;
     private final SlaPanel clock;
     private final CaseDiagram diagram;
     private final CaseStatusPanel status;
     private final CaseFieldsPanel fields;
     private final transient DocumentPanelFactory documentPanels;
-    private final Div documents = new Div();
+    private final Div documents = Widgets.box("case-papers");
     private final Section history = new Section();
     private final CertificationPanel certificationPanel;
     private final Section certificationSection;
@@ -110,8 +110,6 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         this.erasurePanel = new ApplicantErasurePanel(engine, errors, erasures);
         addClassNames("wide", "case-page");
         RouterLink back = Widgets.styled(new RouterLink(t("case.back"), CaseListView.class), "back");
-        historyBanner.addClassName("case-past");
-        documents.addClassName("case-papers");
         Div where = Widgets.box("where", diagram, status);
         Div below = Widgets.box("below", fields, history);
         add(back, historyBanner, header, clock);

@@ -21,13 +21,12 @@ class CertificationPanel extends Div {
 
     private final transient DateTimeFormats time;
 
-    private final Div findings = new Div();
+    private final Div findings = Widgets.box("findings");
     private final transient List<DeviationItem> items = new ArrayList<>();
 
     CertificationPanel(DateTimeFormats time) {
         this.time = time;
         addClassName("seal");
-        findings.addClassName("findings");
     }
 
     void show(String number, CaseCertificationService.Certification certification, DeviationItem.Context context) {

@@ -47,7 +47,7 @@ public class DeadlinesView extends AbstractConsoleView implements BeforeEnterObs
 
     private final transient SlaPanelFactory slaPanels;
     private final transient Clock clock;
-    private final Nav tabs = new Nav();
+    private final Nav tabs = Widgets.styled(new Nav(), "watch-tabs");
     private final Div list = new Div();
     private Watchlist category = Watchlist.AT_RISK;
     private int page;
@@ -57,7 +57,6 @@ public class DeadlinesView extends AbstractConsoleView implements BeforeEnterObs
         this.slaPanels = slaPanels;
         this.clock = clock;
         addClassNames("wide", "deadlines");
-        tabs.addClassName("watch-tabs");
         tabs.setAriaLabel(t("deadlines.lists"));
         add(new H1(t("deadlines.title")), tabs, new UnavailableShardsBanner(shards, live), list);
     }

@@ -1,5 +1,6 @@
 package org.chancery.console.editor;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -25,7 +26,7 @@ class AutosavePanel extends Div {
     private final transient Runnable onSaved;
     private final transient Runnable onDiscarded;
     private final Span state = new Span();
-    private final Span label = new Span();
+    private final Span label = Widgets.styled(new Span(), "settled");
 
     private transient DraftSession currentDraft;
     private transient UnsavedChanges unsaved = new UnsavedChanges();
@@ -43,7 +44,6 @@ class AutosavePanel extends Div {
         addClassName("edit-unsaved");
         Span saving = new Span(getTranslation("edit.saving"));
         saving.addClassName("saving"); // only the browser knows about a save in progress, so CSS shows it
-        label.addClassName("settled");
         state.add(saving, label);
         state.setId("save-state");
         state.getElement().setAttribute("role", "status");

@@ -27,9 +27,9 @@ import org.chancery.engine.ModelFiles;
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObserver {
 
-    private final Div workspace = new Div();
+    private final Div workspace = Widgets.box("edit-desk");
     private final EditorToolbar bar;
-    private final Div frame = new Div();
+    private final Div frame = Widgets.box("edit-frame");
     private final AutosavePanel autosave;
     private final EditorFindingList findings;
     private final DraftCommentList comments;
@@ -52,9 +52,7 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
                 this::addFile,
                 this::removeFile,
                 autosave.statusIndicator());
-        frame.addClassName("edit-frame");
         Div annotations = Widgets.box("edit-remarks", findings, comments);
-        workspace.addClassName("edit-desk");
         workspace.add(bar, autosave, frame, annotations);
     }
 

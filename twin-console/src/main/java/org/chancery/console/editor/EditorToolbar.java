@@ -25,7 +25,7 @@ class EditorToolbar extends Div {
     private final transient Consumer<String> onSelect;
     private final transient BiConsumer<DraftFileTemplate, String> onAdd;
     private final transient Runnable onRemove;
-    private final Div fileControls = new Div();
+    private final Div fileControls = Widgets.box("edit-files");
     private transient List<Object> shown = List.of();
 
     EditorToolbar(
@@ -37,7 +37,6 @@ class EditorToolbar extends Div {
         this.onAdd = onAdd;
         this.onRemove = onRemove;
         addClassName("edit-bar");
-        fileControls.addClassName("edit-files");
         NativeButton wide = new NativeButton(getTranslation("edit.whole-window"));
         wide.setId("whole-window"); // handled by edit.js
         wide.addClassName("action");

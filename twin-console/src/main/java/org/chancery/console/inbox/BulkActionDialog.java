@@ -54,7 +54,7 @@ class BulkActionDialog extends HtmlContainer {
     private final H2 title = new H2();
     private final Div inputArea = new Div();
     private final Div body = new Div();
-    private final Div buttons = new Div();
+    private final Div buttons = Widgets.box("inbox-buttons");
     private final AtomicBoolean stopped = new AtomicBoolean();
     private boolean started;
 
@@ -71,7 +71,6 @@ class BulkActionDialog extends HtmlContainer {
         title.setId("bulk-title");
         getElement().setAttribute("aria-labelledby", "bulk-title");
         body.getElement().setAttribute("role", "status");
-        buttons.addClassName("inbox-buttons");
         add(title, inputArea, body, buttons);
         addAttachListener(attached -> getElement().callJsFunction("showModal"));
         addDetachListener(detached -> stopped.set(true));

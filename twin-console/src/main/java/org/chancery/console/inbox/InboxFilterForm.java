@@ -29,7 +29,7 @@ class InboxFilterForm extends Div {
 
     private final transient InboxFormatter formatter;
     private final transient List<ConditionField> conditionFields = new ArrayList<>();
-    private final Div fields = new Div();
+    private final Div fields = Widgets.box("inbox-fields");
 
     InboxFilterForm(
             InboxLocation location, FilterOptions choices, InboxFormatter formatter, Consumer<InboxLocation> navigate) {
@@ -61,7 +61,6 @@ class InboxFilterForm extends Div {
                 () -> navigate.accept(location.withFilter(
                         filter.withService(service.value(), step.value(), conditions()),
                         InboxLocation.parseSort(sort.value()))));
-        fields.addClassName("inbox-fields");
         Div buttons = Widgets.box(
                 "inbox-buttons",
                 apply,

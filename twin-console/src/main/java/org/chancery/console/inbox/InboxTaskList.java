@@ -56,7 +56,7 @@ class InboxTaskList extends Div {
     private final transient Map<RouterLink, Integer> pages = new HashMap<>();
     private final boolean staff;
     private final HtmlCheckbox selectAll;
-    private final Div bar = new Div();
+    private final Div bar = Widgets.box("bulk-bar");
     private final Span count = new Span();
     private final NativeButton reloadButton = new NativeButton();
     private final Div body = new Div();
@@ -82,7 +82,6 @@ class InboxTaskList extends Div {
         reloadButton.addClickListener(click -> listener.onReload());
         Div status = Widgets.box("inbox-status", count, reloadButton);
         status.getElement().setAttribute("role", "status").setAttribute("aria-atomic", "false");
-        bar.addClassName("bulk-bar");
         bar.add(selectAll);
         for (BulkTaskOperation.Action action : BulkTaskOperation.Action.values()) {
             NativeButton button = new ActionButton(

@@ -53,7 +53,7 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
     private final InboxToolbar toolbar;
     private final InboxTaskList list;
     private final CaseSearchResults cases;
-    private final Div feedback = new Div();
+    private final Div feedback = Widgets.box("inbox-said");
     private final Div detail = new Div();
     private final RouterLink back;
     private transient InboxLocation location = InboxLocation.DEFAULT;
@@ -85,7 +85,6 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
         Div left = Widgets.styled(new Div(toolbar, list, cases), "inbox-list", "dense");
         Div right = Widgets.box("inbox-detail", back, detail);
         Div both = Widgets.box("master-detail", left, right);
-        feedback.addClassName("inbox-said");
         addClassNames("wide", "inbox");
         add(header(), new UnavailableShardsBanner(shards, live), feedback, both);
         addAttachListener(attached -> attached.getUI().getPage().addJavaScript("context://console/inbox.js"));

@@ -26,7 +26,7 @@ class SideBySideDiff extends Section {
     private final transient DiffSide after;
     private final transient Map<String, List<Change>> files;
     private final transient Map<String, NativeButton> buttons = new LinkedHashMap<>();
-    private final Div pair = new Div();
+    private final Div pair = Widgets.box("side-pair");
     private String currentFile = "";
 
     SideBySideDiff(DiffSide before, DiffSide after, List<Change> changes, String first) {
@@ -35,7 +35,6 @@ class SideBySideDiff extends Section {
         files = changes.stream()
                 .filter(change -> !change.file().isEmpty())
                 .collect(Collectors.groupingBy(Change::file, LinkedHashMap::new, Collectors.toList()));
-        pair.addClassName("side-pair");
         Div header = Widgets.box("side-files", new H2(getTranslation("changes.side-by-side")));
         for (String file : files.keySet()) {
             NativeButton button = new ActionButton(file, () -> open(file));

@@ -26,7 +26,7 @@ class NotificationContactForm extends Section {
     private final Div outcome = new Div();
     private final Paragraph current = new Paragraph();
     private final LabelledField address;
-    private final Div verification = new Div();
+    private final Div verification = Widgets.box("contact-code");
     private final NativeButton save = new NativeButton(getTranslation("contact.save"), click -> save());
     private final NativeButton stop = new NativeButton(getTranslation("contact.stop"), click -> unsubscribe());
 
@@ -38,7 +38,6 @@ class NotificationContactForm extends Section {
         address = LabelledField.textInput(
                 "contact-" + channel, getTranslation("contact.address", name), getTranslation("contact.hint"));
         addClassName("contact");
-        verification.addClassName("contact-code");
         outcome.getElement().setAttribute("tabindex", "-1");
         save.addClassNames("action", "primary");
         stop.addClassName("action");

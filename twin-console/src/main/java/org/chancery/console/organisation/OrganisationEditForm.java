@@ -31,7 +31,7 @@ class OrganisationEditForm extends HtmlContainer {
     private final transient ErrorMessages errors;
     private final String id;
     private final Div feedback = new Div();
-    private final Div buttons = new Div();
+    private final Div buttons = Widgets.box("entry-buttons");
     private final HashMap<String, LabelledField> fields = new HashMap<>();
 
     /** @param id the prefix of the field ids */
@@ -39,7 +39,6 @@ class OrganisationEditForm extends HtmlContainer {
         this.errors = errors;
         this.id = id;
         addClassName("entry-form");
-        buttons.addClassName("entry-buttons");
         add(feedback);
     }
 

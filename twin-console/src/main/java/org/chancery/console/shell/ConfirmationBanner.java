@@ -10,8 +10,7 @@ public class ConfirmationBanner extends MessageBanner {
         super(Kind.NOTE, title, text);
         confirm.addClassNames("action", "primary");
         cancel.addClassNames("action", "plain");
-        Div buttons = new Div(confirm, cancel);
-        buttons.addClassName("links");
+        Div buttons = Widgets.box("links", confirm, cancel);
         add(buttons);
         addAttachListener(attached -> cancel.focus());
     }

@@ -65,8 +65,7 @@ public class ConsoleLayout extends AppLayout {
 
     /** Creates the first tab stop, which skips the content repeated on every view. */
     private NativeButton skipButton() {
-        NativeButton skip = new NativeButton(getTranslation("nav.skip"));
-        skip.addClassName("skip");
+        NativeButton skip = Widgets.styled(new NativeButton(getTranslation("nav.skip")), "skip");
         skip.addClickListener(click -> skip.getElement()
                 .executeJs("const screen = document.querySelector('.screen');"
                         + " screen.tabIndex = -1; screen.focus(); screen.scrollIntoView()"));
@@ -76,11 +75,8 @@ public class ConsoleLayout extends AppLayout {
     private Div userInfo(UserAccount account) {
         Span name = new Span(DisplayNameResolver.name(account, getLocale()).orElse(account.username()));
         name.addClassName("who-name");
-        Span role = new Span(roleLabel(account));
-        role.addClassName("who-duty");
-        Div info = new Div(name, role);
-        info.addClassName("who");
-        return info;
+        Span role = Widgets.styled(new Span(roleLabel(account)), "who-duty");
+        return Widgets.box("who", name, role);
     }
 
     private String roleLabel(UserAccount account) {

@@ -50,8 +50,7 @@ class KeyboardShortcutsDialog extends Div {
 
     /** Returns a button that opens the dialog from anywhere on the page. */
     NativeButton openButton() {
-        NativeButton button = new NativeButton(getTranslation("keys.title"));
-        button.addClassName("keys-button");
+        NativeButton button = Widgets.styled(new NativeButton(getTranslation("keys.title")), "keys-button");
         button.getElement().setAttribute("data-icon", "keyboard").setAttribute("aria-haspopup", "dialog");
         return button;
     }

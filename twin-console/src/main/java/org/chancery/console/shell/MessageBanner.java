@@ -17,8 +17,7 @@ public class MessageBanner extends Div {
     public MessageBanner(Kind kind, String title, String text, Component... content) {
         addClassNames("notice", "notice-" + kind.name().toLowerCase(java.util.Locale.ROOT));
         getElement().setAttribute("role", kind == Kind.PROBLEM ? "alert" : "status");
-        Paragraph heading = new Paragraph(title);
-        heading.addClassName("notice-title");
+        Paragraph heading = Widgets.styled(new Paragraph(title), "notice-title");
         add(heading);
         if (!text.isEmpty()) {
             add(new Paragraph(text));

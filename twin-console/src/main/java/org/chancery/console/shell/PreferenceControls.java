@@ -28,8 +28,7 @@ class PreferenceControls extends Div {
     }
 
     private NativeButton largeTextButton() {
-        NativeButton button = new NativeButton();
-        button.addClassName("bare");
+        NativeButton button = Widgets.styled(new NativeButton(), "bare");
         button.setTitle(getTranslation("type.large"));
         Element element = button.getElement()
                 .setAttribute("data-icon", "type")
@@ -44,8 +43,7 @@ class PreferenceControls extends Div {
     }
 
     private NativeButton colourSchemeButton() {
-        NativeButton button = new NativeButton();
-        button.addClassNames("bare", "scheme");
+        NativeButton button = Widgets.styled(new NativeButton(), "bare", "scheme");
         button.getElement().setAttribute("data-icon", "scheme");
         button.getElement().setAttribute("aria-label", getTranslation("scheme.switch"));
         button.setTitle(getTranslation("scheme.switch"));

@@ -25,16 +25,12 @@ public class PublicLayout extends Div implements RouterLayout {
     }
 
     static Anchor brand(String name, String tagline) {
-        Anchor brand = new Anchor("/");
-        brand.addClassName("brand");
+        Anchor brand = Widgets.styled(new Anchor("/"), "brand");
         brand.setAriaLabel(name); // only the logo is visible on a phone
-        Span logo = new Span();
-        logo.addClassName("brand-mark");
+        Span logo = Widgets.styled(new Span(), "brand-mark");
         logo.getElement().setAttribute("aria-hidden", "true");
-        Span title = new Span(name);
-        title.addClassName("brand-name");
-        Span about = new Span(tagline);
-        about.addClassName("brand-line");
+        Span title = Widgets.span("brand-name", name);
+        Span about = Widgets.span("brand-line", tagline);
         brand.add(logo, title, about);
         return brand;
     }

@@ -1,5 +1,6 @@
 package org.chancery.console.sla;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeDetails;
@@ -27,10 +28,10 @@ public class SlaPanel extends Section {
 
     private final transient SlaPanelFactory context;
     private transient Optional<Instant> stepDue;
-    private final Div line = new Div();
-    private final Paragraph waitingText = new Paragraph();
+    private final Div line = Widgets.box("clock-line");
+    private final Paragraph waitingText = Widgets.styled(new Paragraph(), "clock-why");
     private final Div dates = new Div();
-    private final Div result = new Div();
+    private final Div result = Widgets.box("clock-result");
     private final SlaActionBar actionBar;
     private final NativeDetails more = new NativeDetails();
     private String number = "";
@@ -43,9 +44,6 @@ public class SlaPanel extends Section {
         this.actionBar = new SlaActionBar(context, this::execute);
         addClassName("clock");
         getElement().setAttribute("aria-label", getTranslation("clock.title"));
-        line.addClassName("clock-line");
-        waitingText.addClassName("clock-why");
-        result.addClassName("clock-result");
         result.getElement().setAttribute("tabindex", "-1");
         more.setContent(new Div(dates, actionBar));
         add(line, waitingText, result, more);

@@ -1,5 +1,6 @@
 package org.chancery.console.workbench;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.BeforeEnterEvent;
@@ -21,7 +22,7 @@ public abstract class AbstractDraftView extends AbstractConsoleView implements B
     private final DraftTab tab;
     private final Div header = new Div();
     private final Div feedback = new Div();
-    private final Div body = new Div();
+    private final Div body = Widgets.box("workbench-body");
     private transient DraftSession session;
     private QueryParameters parameters = QueryParameters.empty();
 
@@ -30,7 +31,6 @@ public abstract class AbstractDraftView extends AbstractConsoleView implements B
         this.tab = tab;
         this.context = context;
         addClassNames("wide", "workbench", "workbench-" + tab.code());
-        body.addClassName("workbench-body");
         add(header, feedback, body);
         context.live().subscribe(this, this::reloadIfStale);
     }

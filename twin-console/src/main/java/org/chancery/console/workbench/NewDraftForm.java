@@ -17,14 +17,13 @@ abstract class NewDraftForm extends Section {
     final NativeButton button;
 
     private final String name;
-    private final Paragraph error = new Paragraph();
+    private final Paragraph error = Widgets.styled(new Paragraph(), "way-problem");
 
     /** @param name the prefix of the form's message keys, after {@code workbench.} */
     NewDraftForm(String name) {
         this.name = name;
         getElement().setAttribute("data-way", name);
         Paragraph hint = Widgets.styled(new Paragraph(text("hint")), "hint");
-        error.addClassName("way-problem");
         error.getElement().setAttribute("role", "alert");
         button = new ActionButton(text("run"), () -> {
             error.setText("");

@@ -1,5 +1,6 @@
 package org.chancery.features.ratings;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -73,8 +74,7 @@ class ApplicantRatingPanel extends Section implements ConsoleModule.CasePanel {
         rating.excluded()
                 .ifPresent(reason -> body.add(
                         new Paragraph(getTranslation("rate.excluded", getTranslation("exclusion." + reason)))));
-        Div links = new Div();
-        links.addClassName("links");
+        Div links = Widgets.box("links");
         rating.followUp()
                 .ifPresent(number -> links.add(new Anchor("case/" + number, getTranslation("rate.follow", number))));
         if (rating.grade().isNegative() && rating.followUp().isEmpty()) {
@@ -107,8 +107,7 @@ class ApplicantRatingPanel extends Section implements ConsoleModule.CasePanel {
         }
         NativeButton send = new NativeButton(getTranslation("rate.send"), click -> submit(comment, phone));
         send.addClassNames("action", "primary");
-        Paragraph hint = new Paragraph(getTranslation("rate.hint"));
-        hint.addClassName("muted");
+        Paragraph hint = Widgets.muted(getTranslation("rate.hint"));
         Div choice = new Div();
         choice.getElement().appendChild(grades);
         body.add(hint, choice, more, send);

@@ -1,5 +1,6 @@
 package org.chancery.features.ratings;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
@@ -65,8 +66,7 @@ class RatedCasePanel extends Section implements ConsoleModule.CasePanel {
         more.appendChild(new CaseFieldsPanel(texts)
                 .fieldList(subject.definitionId(), subject.fields())
                 .getElement());
-        Paragraph hint = new Paragraph(getTranslation("rated.hint"));
-        hint.addClassName("muted");
+        Paragraph hint = Widgets.muted(getTranslation("rated.hint"));
         add(heading.apply(getTranslation("rated.title")), hint, list);
         getElement().appendChild(more);
     }

@@ -1,5 +1,6 @@
 package org.chancery.features.ratings;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -33,8 +34,7 @@ public class RatingsView extends AbstractConsoleView {
     public RatingsView(Engine engine, ErrorMessages errors) {
         super("ratings.title");
         addClassName("ratings");
-        Paragraph lead = new Paragraph(t("ratings.lead"));
-        lead.addClassName("lead");
+        Paragraph lead = Widgets.lead(t("ratings.lead"));
         add(new H1(t("ratings.title")), lead);
         try {
             show(engine.service(RatingService.class).totals(), engine.models().services());
@@ -48,8 +48,7 @@ public class RatingsView extends AbstractConsoleView {
 
     private void show(List<Totals> counts, List<ModelService.Service> services) {
         if (counts.isEmpty()) {
-            Div empty = new Div(new Paragraph(t("ratings.none")));
-            empty.addClassName("empty");
+            Div empty = Widgets.emptyState(t("ratings.none"));
             add(empty);
         }
         for (Totals count : counts) {
@@ -67,8 +66,7 @@ public class RatingsView extends AbstractConsoleView {
                 t("ratings.all", count.total()), List.of(t("ratings.grade"), t("ratings.count"), t("ratings.share")));
         for (Grade grade : Grade.values()) {
             long given = count.grades().getOrDefault(grade, 0L);
-            Span share = new Span();
-            share.addClassName("share");
+            Span share = Widgets.styled(new Span(), "share");
             share.getElement()
                     .appendChild(new Element("progress")
                             .setAttribute("aria-hidden", "true")

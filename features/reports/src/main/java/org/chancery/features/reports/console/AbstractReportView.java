@@ -38,7 +38,7 @@ abstract class AbstractReportView extends AbstractConsoleView implements BeforeE
     /** True if the engine limits this user to their own departments. */
     final boolean departmentScoped = !CurrentUser.actor().hasAnyRole(Role.ANALYST, Role.PROCESS_OPERATOR, Role.AUDITOR);
 
-    private final Div filters = new Div();
+    private final Div filters = Widgets.box("figure-choices");
     private QueryParameters parameters = QueryParameters.empty();
     private boolean entered;
 
@@ -48,7 +48,6 @@ abstract class AbstractReportView extends AbstractConsoleView implements BeforeE
         this.time = time;
         this.report = new AsyncReportPanel(errors);
         addClassNames("wide", "figures");
-        filters.addClassName("figure-choices");
         filters.getElement().setAttribute("data-key", "filters");
         Paragraph scopeHint = Widgets.hint(t("figures.own"));
         scopeHint.setVisible(departmentScoped);

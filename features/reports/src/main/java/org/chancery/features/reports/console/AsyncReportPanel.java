@@ -1,5 +1,6 @@
 package org.chancery.features.reports.console;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlComponent;
 import com.vaadin.flow.component.UI;
@@ -30,7 +31,7 @@ class AsyncReportPanel extends Div {
     }
 
     private final transient ErrorMessages errors;
-    private final Paragraph status = new Paragraph();
+    private final Paragraph status = Widgets.styled(new Paragraph(), "hint", "counting");
     private final Div result = new Div();
     private transient BackgroundTask<?> pending;
     private volatile long latestRequest;
@@ -38,7 +39,6 @@ class AsyncReportPanel extends Div {
 
     AsyncReportPanel(ErrorMessages errors) {
         this.errors = errors;
-        status.addClassNames("hint", "counting");
         status.getElement().setAttribute("role", "status");
         addDetachListener(detached -> latestRequest++);
         add(status, result);

@@ -38,7 +38,7 @@ class ProcessVariantList extends Div {
     private final NativeButton more = new NativeButton(getTranslation("insight.more"), click -> showMore());
     private final H3 title = new H3();
     private final BpmnViewer diagram = new BpmnViewer();
-    private final OrderedList path = new OrderedList();
+    private final OrderedList path = Widgets.styled(new OrderedList(), "variant-path");
 
     /** @param analysis must contain at least one case */
     ProcessVariantList(Analysis analysis, String xml, Map<String, String> texts, Function<Step, String> names) {
@@ -54,7 +54,6 @@ class ProcessVariantList extends Div {
                         .toList());
         title.getElement().setAttribute("aria-live", "polite");
         more.addClassName("action");
-        path.addClassName("variant-path");
         add(rows, more, title, diagram, path);
         showMore();
         select(0);

@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.devices;
 
+import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -26,7 +27,7 @@ class DeviceDetailPanel extends Div {
     private final Div details = new Div();
     private final Span lastSeen = new Span();
     private final Div feedback = new Div();
-    private final Div actions = new Div();
+    private final Div actions = Widgets.box("links");
     private final DeviceFaultList faults;
     private final transient Optional<TenancyList> tenancies;
     private transient Device device;
@@ -45,7 +46,6 @@ class DeviceDetailPanel extends Div {
                         Optional.empty()))
                 : Optional.empty();
         setId("device");
-        actions.addClassName("links");
         add(details, feedback, actions);
         tenancies.ifPresent(list -> add(
                 new Section(new H2(context.t("households.title")), new Paragraph(context.t("households.lead")), list)));

@@ -21,7 +21,7 @@ class DeviceList extends Section {
     private final transient DeviceViewContext context;
     private final LabelledField searchField;
     private final Div results = new Div();
-    private final Span count = new Span();
+    private final Span count = Widgets.styled(new Span(), "muted");
     private transient DevicesViewLocation location = DevicesViewLocation.ALL;
 
     DeviceList(DeviceViewContext context) {
@@ -35,7 +35,6 @@ class DeviceList extends Section {
                 .addEventListener("keydown", key -> search.run())
                 .setFilter("event.key === 'Enter'");
         NativeButton button = context.button("devices.search", "plain", search);
-        count.addClassName("muted");
         count.getElement().setAttribute("role", "status");
         add(new H2(context.t("devices.register")), Widgets.box("search-bar", searchField, button, count), results);
     }
