@@ -60,14 +60,14 @@ public final class MainSources {
         Matcher child = MODULE.matcher(Files.readString(parent.resolve("pom.xml")));
         while (child.find()) {
             if (!parent.endsWith("features") || isShipped(child.group(1))) {
-modules.addAll(modules(parent.resolve(child.group(1))));
-}
+                modules.addAll(modules(parent.resolve(child.group(1))));
+            }
         }
         return modules;
     }
 
-
-private static boolean isShipped(String feature) throws IOException {
-return Files.readString(GeneratedPage.repositoryRoot().resolve("distribution/pom.xml")).contains("<artifactId>" + feature + "</artifactId>");
-}
+    private static boolean isShipped(String feature) throws IOException {
+        return Files.readString(GeneratedPage.repositoryRoot().resolve("distribution/pom.xml"))
+                .contains("<artifactId>" + feature + "</artifactId>");
+    }
 }

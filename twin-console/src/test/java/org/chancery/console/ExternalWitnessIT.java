@@ -1,6 +1,5 @@
 package org.chancery.console;
 
-import org.chancery.testkit.TestJvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +27,7 @@ import org.chancery.engine.Engine;
 import org.chancery.ledger.witness.Witness;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
+import org.chancery.testkit.TestJvm;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

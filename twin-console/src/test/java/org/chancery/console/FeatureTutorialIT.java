@@ -1,6 +1,5 @@
 package org.chancery.console;
 
-import org.chancery.testkit.TestJvm;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -23,6 +22,7 @@ import org.chancery.ledger.PortAllocator;
 import org.chancery.testkit.GeneratedPage;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
+import org.chancery.testkit.TestJvm;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

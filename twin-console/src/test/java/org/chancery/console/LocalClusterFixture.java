@@ -1,11 +1,9 @@
 package org.chancery.console;
 
-import org.chancery.testkit.TestJvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -13,7 +11,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +24,7 @@ import org.chancery.cli.ChanceryCommand;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.UserAccount;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
+import org.chancery.testkit.TestJvm;
 
 /** Runs {@code ./chancery cluster N} as a user would: separate processes on consecutive ports. */
 final class LocalClusterFixture implements AutoCloseable {
@@ -91,7 +89,10 @@ final class LocalClusterFixture implements AutoCloseable {
 
     /** @param name the name under which the output is saved */
     Process start(String name, Map<String, String> environment, String... arguments) throws IOException {
-        List<String> command = TestJvm.command(ChanceryCommand.class, "-D" + QuietLedgerFixture.DEFER_LOGIN_RECORDS, "-Dchancery.direct-deployment=true");
+        List<String> command = TestJvm.command(
+                ChanceryCommand.class,
+                "-D" + QuietLedgerFixture.DEFER_LOGIN_RECORDS,
+                "-Dchancery.direct-deployment=true");
         command.addAll(Arrays.asList(arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)

@@ -26,7 +26,7 @@ public final class CommandIdContext {
             return command.get();
         }
         CommandIdContext outer = CURRENT.get();
-CURRENT.set(new CommandIdContext(id));
+        CURRENT.set(new CommandIdContext(id));
         try {
             return command.get();
         } finally {

@@ -56,7 +56,7 @@ public final class DefaultInboxService implements InboxService {
                         : Optional.empty();
         this.transactions = transactions;
         this.clock = clock;
-        this.taskCache = new OpenTaskCache(transactions, ledger, gate, new IndexedTaskLoader(layouts));
+        this.taskCache = new OpenTaskCache(transactions, ledger, gate, new OpenTaskLoader(layouts));
         this.blindIndex = new PersonalDataBlindIndex(transactions, keys, layouts);
         this.filterOptions = new InboxFilterOptions(layouts);
         this.cases = new CaseSearch(transactions, rights);

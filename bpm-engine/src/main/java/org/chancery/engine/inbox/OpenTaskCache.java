@@ -31,7 +31,7 @@ final class OpenTaskCache {
     private final TransactionRunner transactions;
     private final Ledger ledger;
     private final Optional<CommitGate> gate;
-    private final IndexedTaskLoader reader;
+    private final OpenTaskLoader reader;
     private final TaskIndex taskIndex = new TaskIndex();
     private final AtomicBoolean invalidated = new AtomicBoolean(true);
 
@@ -44,7 +44,7 @@ final class OpenTaskCache {
     private Optional<String> loadCursor = Optional.empty();
 
     /** @param gate if empty, there are no records to follow and every query reloads all tasks */
-    OpenTaskCache(TransactionRunner transactions, Ledger ledger, Optional<CommitGate> gate, IndexedTaskLoader reader) {
+    OpenTaskCache(TransactionRunner transactions, Ledger ledger, Optional<CommitGate> gate, OpenTaskLoader reader) {
         this.transactions = transactions;
         this.ledger = ledger;
         this.gate = gate;

@@ -79,7 +79,7 @@ public final class ModelRuleChecker {
         List<ModelFile> decisions = new ArrayList<>();
         Map<String, FormSchema> forms = new TreeMap<>();
         Set<String> personal = new HashSet<>();
-        DataSubjectCheck subjects = new DataSubjectCheck();
+        DataSubjectConsistencyCheck subjects = new DataSubjectConsistencyCheck();
         new TreeMap<>(resources).forEach((name, content) -> {
             if (content.length > MAX_FILE_BYTES) {
                 findings.add(new Finding(name, "", "model.too-large", Map.of("max", MAX_FILE_BYTES)));
@@ -114,7 +114,7 @@ public final class ModelRuleChecker {
             byte[] content,
             Map<String, FormSchema> forms,
             Set<String> personal,
-            DataSubjectCheck subjects,
+            DataSubjectConsistencyCheck subjects,
             List<Finding> findings) {
         try {
             FormSchema form = FormSchema.parse(new String(content, StandardCharsets.UTF_8));

@@ -6,7 +6,7 @@ import jakarta.servlet.ServletContextListener;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ReleaseService;
 import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.rest.EngineRestComponents;
+import org.chancery.engine.rest.EngineRestServletSetup;
 import org.chancery.engine.rest.RestCommandHandler;
 import org.chancery.engine.rest.RestPath;
 import org.chancery.engine.rest.RestShard;
@@ -30,8 +30,8 @@ public record EngineRestEndpoint(Servlet servlet, Filter filter, ServletContextL
         RestShardRegistry shards = engine instanceof ShardedEngine sharded
                 ? adapt(sharded.shards())
                 : RestShardRegistry.single(adapt(engine));
-        EngineRestComponents parts =
-                new EngineRestComponents(shards, engine.cases(), engine.service(ReleaseService.class));
+        EngineRestServletSetup parts =
+                new EngineRestServletSetup(shards, engine.cases(), engine.service(ReleaseService.class));
         return new EngineRestEndpoint(parts.servlet(), parts.filter(), parts.listener());
     }
 

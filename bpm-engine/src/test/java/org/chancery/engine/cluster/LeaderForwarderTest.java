@@ -311,8 +311,8 @@ class LeaderForwarderTest {
     static Stream<RuntimeException> failuresAfterTheRecord() {
         return Stream.of(
                 new EngineException.NoQuorum(null),
-new EngineException.DiskFull(null),
-new EngineException.Failed("what was done could not be read", null),
+                new EngineException.DiskFull(null),
+                new EngineException.Failed("what was done could not be read", null),
                 new IllegalStateException("a fault of the program"));
     }
 
@@ -325,19 +325,18 @@ new EngineException.Failed("what was done could not be read", null),
                 .isInstanceOf(EngineException.UnknownOutcome.class);
     }
 
-@Test
-void nestedCommandLeavesTheOuterCommandItsId() {
-    UUID outer = UUID.randomUUID();
+    @Test
+    void nestedCommandLeavesTheOuterCommandItsId() {
+        UUID outer = UUID.randomUUID();
 
-    UUID recorded = CommandIdContext.runWith(outer, () -> {
-        CommandIdContext.runWith(UUID.randomUUID(), CommandIdContext::next);
-        return CommandIdContext.nextOrRandom();
-    });
+        UUID recorded = CommandIdContext.runWith(outer, () -> {
+            CommandIdContext.runWith(UUID.randomUUID(), CommandIdContext::next);
+            return CommandIdContext.nextOrRandom();
+        });
 
-    assertThat(recorded).isEqualTo(outer);
-    assertThat(CommandIdContext.next()).isEmpty();
-}
-
+        assertThat(recorded).isEqualTo(outer);
+        assertThat(CommandIdContext.next()).isEmpty();
+    }
 
     @Test
     void rejectionIsReturnedImmediatelyAndUnchanged() {

@@ -30,7 +30,7 @@ class DeploymentRestTest {
     @BeforeAll
     static void start() throws LifecycleException {
         fixture = LicenceBundles.open();
-        EngineRestComponents parts = new EngineRestComponents(
+        EngineRestServletSetup parts = new EngineRestServletSetup(
                 RestShardRegistry.single(new RestShard(fixture.engine, fixture.tasks())),
                 fixture.cases(),
                 fixture.releases());

@@ -33,7 +33,7 @@ class EngineRestTest {
     @BeforeAll
     static void start() throws LifecycleException {
         fixture = LicenceBundles.open();
-        EngineRestComponents parts = new EngineRestComponents(
+        EngineRestServletSetup parts = new EngineRestServletSetup(
                 RestShardRegistry.single(new RestShard(fixture.engine, fixture.tasks())),
                 fixture.cases(),
                 fixture.releases());

@@ -1,6 +1,5 @@
 package org.chancery.perf.inbox;
 
-import org.chancery.testkit.TestJvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.chancery.testkit.Suite;
+import org.chancery.testkit.TestJvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,8 +21,7 @@ class InboxBenchIT {
         Path application = Path.of(System.getProperty("chancery.test.application"));
         List<String> output = new ArrayList<>();
 
-        new InboxBench(application, TestJvm.options(), directory)
-                .measure(300, 70, 1, output::add);
+        new InboxBench(application, TestJvm.options(), directory).measure(300, 70, 1, output::add);
 
         // One extra case is open: the template from which the others are copied.
         assertThat(output).contains("Listed: 301 at first, 281 at last; 20 completed");

@@ -53,7 +53,9 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
         add(nextSteps(view.definitionId()));
         summary.statutory()
                 .ifPresent(limit -> add(paragraph("hint", t("applied.statutory", time.longDate(limit, getLocale())))));
-        add(new Paragraph(t("applied.action-needed")), new Paragraph(new Anchor("notifications", t("notices.elsewhere"))));
+        add(
+                new Paragraph(t("applied.action-needed")),
+                new Paragraph(new Anchor("notifications", t("notices.elsewhere"))));
         RouterLink follow = new RouterLink(t("applied.follow"), CaseView.class, number);
         follow.addClassNames("action", "primary");
         add(follow);

@@ -1,6 +1,5 @@
 package org.chancery.console.editor;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.EngineException;

@@ -1,6 +1,5 @@
 package org.chancery.console.workbench;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.BeforeEnterEvent;
@@ -9,6 +8,7 @@ import com.vaadin.flow.router.QueryParameters;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 
 /**

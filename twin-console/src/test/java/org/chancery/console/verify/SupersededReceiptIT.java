@@ -1,6 +1,5 @@
 package org.chancery.console.verify;
 
-import org.chancery.testkit.TestJvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
@@ -25,6 +24,7 @@ import org.chancery.ledger.log.ReceiptFactory;
 import org.chancery.ledger.verify.MerkleHasher;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
+import org.chancery.testkit.TestJvm;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -216,7 +216,7 @@ class SupersededReceiptIT {
     private static String runCliVerifier(List<Path> files) throws Exception {
         Path policy = Files.writeString(directory.resolve("log.policy"), signers.policy());
         List<String> command = TestJvm.command(VerifyCommand.class, "-Duser.language=en");
-command.addAll(List.of("--policy", policy.toString()));
+        command.addAll(List.of("--policy", policy.toString()));
         files.forEach(file -> command.add(file.toString()));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

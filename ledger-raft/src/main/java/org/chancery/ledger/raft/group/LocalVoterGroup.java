@@ -26,7 +26,7 @@ import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
-import org.chancery.ledger.raft.cluster.ClusterLogObserver;
+import org.chancery.ledger.raft.cluster.ClusterChangeApplier;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.ledger.raft.cluster.DefaultClusterMembership;
 import org.chancery.ledger.raft.cluster.JoinRequestHandler;
@@ -112,7 +112,7 @@ public final class LocalVoterGroup implements AutoCloseable {
     /** Makes a cluster node apply membership changes from the log and serve join requests. */
     private void registerClusterHandlers(ClusterNodeRegistry nodes) {
         PeerRpc rpc = first().rpc();
-        rpc.setObserver(new ClusterLogObserver(
+        rpc.setObserver(new ClusterChangeApplier(
                 new DefaultClusterMembership(nodes, first(), keys),
                 keyCoordinator.orElseThrow().keyManager()));
         rpc.registerHandler(

@@ -1,6 +1,5 @@
 package org.chancery.features.reports.console;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlComponent;
 import com.vaadin.flow.component.UI;
@@ -14,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.Widgets;
 
 /**
  * Loads and shows statistics. A year of data takes seconds, so queries run in the background with a progress indicator,

@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.devices;
 
-import org.chancery.console.shell.Widgets;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import org.chancery.console.shell.ConfirmationBanner;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor.Role;
 import org.chancery.features.city.api.DeviceService.Device;
 import org.chancery.features.city.console.households.TenancyList;

@@ -112,7 +112,7 @@ public final class DefaultCityCaseService implements CityCaseService {
         if (!actor.hasRole(Actor.Role.DATA_OFFICER)) {
             CityServices.requireReadAccess(actor);
         }
-        return transactions.run(connection -> new TwinAccessRepository(connection)
+        return transactions.run(connection -> new TwinAccessLogRepository(connection)
                 .findByEntity(entity, Math.clamp(limit, 0, CaseService.MAX_RESULTS)));
     }
 

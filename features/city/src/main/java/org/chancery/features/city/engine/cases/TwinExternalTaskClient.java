@@ -129,7 +129,7 @@ record TwinExternalTaskClient(
                 job.properties().get("purpose"),
                 attributes.stream().sorted().toList(),
                 clock.instant());
-        new TwinAccessRepository(connection).insert(job.id(), job.entity(), access);
+        new TwinAccessLogRepository(connection).insert(job.id(), job.entity(), access);
         CaseEventRecorder recorder = new CaseEventRecorder(connection, caseEntity.rootId());
         recorder.add(recorder.newTransition(TwinTopics.READ)
                 .with("purpose", access.purpose())

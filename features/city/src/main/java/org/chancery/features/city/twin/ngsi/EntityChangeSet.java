@@ -86,7 +86,7 @@ final class EntityChangeSet {
     }
 
     private void recordChange(String id, Optional<CityEntity> after) {
-        boolean changesTopology = EntityTopology.differs(find(id), after);
+        boolean changesTopology = ProtectedEntityAttributes.differs(find(id), after);
         if (changesTopology && !exchange.actor().hasRole(Actor.Role.ADMINISTRATOR)) {
             throw Kind.FORBIDDEN.exception(
                     "Only an administrator can add or delete devices, roads, corridors, districts"

@@ -69,7 +69,7 @@ public final class NgsiVocabulary {
             .flatMap(names -> names)
             .toList());
 
-    /** See {@link EntityTopology}. */
+    /** See {@link ProtectedEntityAttributes}. */
     static final List<String> TOPOLOGY_ATTRIBUTES = List.of(
             CityVocabulary.PERSONAL,
             CityVocabulary.PERIOD,

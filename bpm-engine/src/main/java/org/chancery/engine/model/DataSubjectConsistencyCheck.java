@@ -13,7 +13,7 @@ import org.chancery.engine.form.FormSchema;
  * Requires a field to have the same data subject, or none, in every form that edits it. Otherwise a value could be
  * stored under another subject key or in plaintext, and erasure would miss it.
  */
-final class DataSubjectCheck {
+final class DataSubjectConsistencyCheck {
 
     private record Subject(String file, String name) {}
 

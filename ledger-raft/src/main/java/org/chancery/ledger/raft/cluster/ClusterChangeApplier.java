@@ -7,7 +7,7 @@ import org.chancery.ledger.raft.keys.ClusterLogKeyManager;
 import org.chancery.ledger.raft.voter.MembershipObserver;
 
 /** Applies membership and log key changes from the log on a cluster node. */
-public record ClusterLogObserver(DefaultClusterMembership nodes, ClusterLogKeyManager keys)
+public record ClusterChangeApplier(DefaultClusterMembership nodes, ClusterLogKeyManager keys)
         implements MembershipObserver {
 
     @Override

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The servlet, filter and listener for {@code /engine-rest/*}; see {@link org.chancery.engine.node.EngineRestEndpoint}. */
-public final class EngineRestComponents {
+public final class EngineRestServletSetup {
 
-    private static final Logger LOG = LoggerFactory.getLogger(EngineRestComponents.class);
+    private static final Logger LOG = LoggerFactory.getLogger(EngineRestServletSetup.class);
 
     private final RestShardRegistry shards;
     private final RestAccessFilter filter;
@@ -34,7 +34,7 @@ public final class EngineRestComponents {
      * @param cases submits each application to the shard of its jurisdiction
      * @param releases records rejected attempts to change models
      */
-    public EngineRestComponents(RestShardRegistry shards, CaseService cases, ReleaseService releases) {
+    public EngineRestServletSetup(RestShardRegistry shards, CaseService cases, ReleaseService releases) {
         this.shards = shards;
         this.filter = new RestAccessFilter(
                 shards, new RestCommandHandler(cases, shards), actor -> recordRejectedDeployment(releases, actor));

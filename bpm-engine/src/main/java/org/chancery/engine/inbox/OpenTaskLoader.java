@@ -27,7 +27,7 @@ import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TaskAssignmentRepository;
 
 /** Loads open tasks by id, together with their case data. All queries use an index. */
-final class IndexedTaskLoader {
+final class OpenTaskLoader {
 
     /** Small, because H2 rechecks each matching row against the whole IN list. */
     private static final int BATCH_SIZE = 32;
@@ -56,7 +56,7 @@ final class IndexedTaskLoader {
 
     private final InboxLayoutCache layouts;
 
-    IndexedTaskLoader(InboxLayoutCache layouts) {
+    OpenTaskLoader(InboxLayoutCache layouts) {
         this.layouts = layouts;
     }
 
@@ -71,7 +71,7 @@ final class IndexedTaskLoader {
         for (int from = 0; from < ids.size(); from += BATCH_SIZE) {
             List<String> batch = ids.subList(from, Math.min(ids.size(), from + BATCH_SIZE));
             List<TaskRow> found =
-                    Jdbc.query(connection, TASKS + placeholders(batch), IndexedTaskLoader::mapRow, batch.toArray());
+                    Jdbc.query(connection, TASKS + placeholders(batch), OpenTaskLoader::mapRow, batch.toArray());
             Map<String, Optional<String>> assignees = new HashMap<>();
             found.forEach(one -> assignees.put(one.task().id(), one.task().assignee()));
             Map<String, TaskAssignment> assignments = new TaskAssignmentRepository(connection).findAll(assignees);

@@ -6,8 +6,8 @@ import java.util.List;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.city.api.CityCaseService.Access;
 
-/** Accesses {@code CH_TWIN_ACCESS}. */
-record TwinAccessRepository(Connection connection) {
+/** Stores which case read which attributes of an entity, and for what purpose. */
+record TwinAccessLogRepository(Connection connection) {
 
     void insert(String job, String entity, Access access) {
         Jdbc.update(

@@ -11,7 +11,7 @@ import org.chancery.features.city.twin.CityVocabulary;
  * exist. Like device enrolment, it is restricted to administrators; otherwise an operator could act on the city without
  * a case.
  */
-final class EntityTopology {
+final class ProtectedEntityAttributes {
 
     /** All other city types, including any added later, are part of the topology. */
     private static final Set<String> EXEMPT_TYPES =
@@ -21,11 +21,11 @@ final class EntityTopology {
     private static final List<String> MARKER_ATTRIBUTES =
             List.of(CityVocabulary.ON_CORRIDOR, CityVocabulary.PERIOD, CityVocabulary.PERSONAL);
 
-    private EntityTopology() {}
+    private ProtectedEntityAttributes() {}
 
     /** Returns whether a change affects the topology. An empty argument means that the entity does not exist. */
     static boolean differs(Optional<CityEntity> before, Optional<CityEntity> after) {
-        return !before.flatMap(EntityTopology::of).equals(after.flatMap(EntityTopology::of));
+        return !before.flatMap(ProtectedEntityAttributes::of).equals(after.flatMap(ProtectedEntityAttributes::of));
     }
 
     private static Optional<List<?>> of(CityEntity entity) {

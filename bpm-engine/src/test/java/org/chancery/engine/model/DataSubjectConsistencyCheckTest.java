@@ -10,7 +10,7 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.junit.jupiter.api.Test;
 
 /** Tests that forms with the same input field agree on its data subject; otherwise erasure would miss one. */
-class DataSubjectCheckTest {
+class DataSubjectConsistencyCheckTest {
 
     private static byte[] form(String id, String property) {
         return ("{\"id\":\"" + id + "\",\"components\":[{\"type\":\"textfield\",\"key\":\"rep\"" + property + "}]}")
