@@ -20,6 +20,10 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
 
     private static final Map<Dialect, Configuration> PARSED = new ConcurrentHashMap<>();
 
+    public SharedMappingsEngineConfiguration() {
+        bpmnParseFactory = SharedSchemaBpmnParse::new;
+    }
+
     @Override
     protected void initSqlSessionFactory() {
         Dialect dialect = new Dialect(databaseType, databaseTablePrefix, isJdbcBatchProcessing(), jdbcStatementTimeout);

@@ -1,0 +1,43 @@
+package org.chancery.engine.gate;
+
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.parsers.SAXParser;
+import javax.xml.parsers.SAXParserFactory;
+import javax.xml.validation.Schema;
+import javax.xml.validation.SchemaFactory;
+import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParse;
+import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParser;
+import org.xml.sax.SAXException;
+
+/**
+ * Validates a model against a BPMN schema that is compiled once per JVM. Operaton compiles it for every model, which
+ * takes far longer than parsing the model. Schemas that a model names itself are never loaded.
+ */
+final class SharedSchemaBpmnParse extends BpmnParse {
+
+    private static final Schema SCHEMA = compileSchema();
+
+    SharedSchemaBpmnParse(BpmnParser original) {
+        super(original);
+        schemaResource = null;
+        parser = new BpmnParser(original.getExpressionManager(), SharedSchemaBpmnParse::new) {
+            @Override
+            protected SAXParser getSaxParser() throws ParserConfigurationException, SAXException {
+                SAXParserFactory factory = SAXParserFactory.newDefaultNSInstance();
+                factory.setFeature(NAMESPACE_PREFIXES, true);
+                setXxeProcessing(factory);
+                factory.setSchema(SCHEMA);
+                return factory.newSAXParser();
+            }
+        };
+    }
+
+    private static Schema compileSchema() {
+        try {
+            return SchemaFactory.newDefaultInstance()
+                    .newSchema(BpmnParser.class.getResource("/" + BpmnParser.BPMN_20_SCHEMA_LOCATION));
+        } catch (SAXException e) {
+            throw new IllegalStateException("cannot compile Operaton's BPMN schema", e);
+        }
+    }
+}
