@@ -17,8 +17,10 @@ import org.chancery.engine.ClusterNodeService.ChangeRequest;
 import org.chancery.engine.ClusterNodeService.State;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.ledger.ClusterMembership.Rejection;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,6 +121,7 @@ class ClusterNodeServiceTest {
 
     /** Two changes may be pending for the same node list, but only one can be applied. */
     @Test
+    @Tag(Suite.CLUSTER)
     void aListIsChangedOnce() {
         String first = engine.nodes().propose(ADMIN, CHANGES);
         String second = engine.nodes().propose(ADMIN, List.of("remove voter-3"));

@@ -27,7 +27,9 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SiblingLogs;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -342,6 +344,7 @@ class CaseCertificateVerificationTest {
     }
 
     @Test
+    @Tag(Suite.FAULTS)
     void whicheverByteIsChangedItIsRejected() throws Exception {
         byte[] file = CaseCertificateNote.renderFile(
                         List.of(sign(court, NOON, json("recorded", 10, 9)), sign(audit, NOON, json("recorded", 10, 9))))

@@ -7,6 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.ledger.LedgerEntry;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,6 +22,7 @@ class RecordedStateHashFinderTest {
     /** Happens after quorum loss, or when a member offers a state that cannot exist. */
     @Test
     @Timeout(60)
+    @Tag(Suite.CLUSTER)
     void stopsWaitingForAStalledCopy() throws Exception {
         append();
         long inAnHour = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
@@ -29,6 +32,7 @@ class RecordedStateHashFinderTest {
 
     @Test
     @Timeout(60)
+    @Tag(Suite.CLUSTER)
     void stopsWaitingForAnEndlessCopy() throws Exception {
         Thread work = Thread.ofPlatform().daemon().start(() -> {
             while (!Thread.interrupted()) {

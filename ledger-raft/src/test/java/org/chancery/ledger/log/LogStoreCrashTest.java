@@ -55,6 +55,7 @@ class LogStoreCrashTest {
 
     /** Finalises two tiles at once in a store that already has tile files. */
     @Test
+    @Tag(Suite.FAULTS)
     void survivesCrashAtEveryStepOfFinalisingSeveralTiles() throws IOException {
         CrashMatrix matrix = new CrashMatrix(seed, directory, 1190, 9, 1, true);
         matrix.withFinalization(TWO_TILES);

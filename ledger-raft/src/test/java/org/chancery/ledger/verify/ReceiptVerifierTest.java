@@ -12,8 +12,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogSigningKeys;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,8 +63,13 @@ class ReceiptVerifierTest {
 
     @Test
     void anyChangedByteIsRejected() {
-        assertEveryChangeRejected(log.receipt(255));
         assertEveryChangeRejected(log.receipt(299));
+    }
+
+    @Test
+    @Tag(Suite.FAULTS)
+    void anyChangedByteIsRejectedAtATileBorder() {
+        assertEveryChangeRejected(log.receipt(255));
     }
 
     private void assertEveryChangeRejected(byte[] receipt) {

@@ -17,7 +17,9 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.testkit.KeepInFastTier;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestSeed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +78,7 @@ class LeaderLossIT {
     }
 
     @Test
+    @Tag(Suite.CLUSTER)
     void votersThatComeAndGoUnderLoadLoseNothingAndRepeatNothing() throws Exception {
         Random random = new Random(TestSeed.get());
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 50)) {

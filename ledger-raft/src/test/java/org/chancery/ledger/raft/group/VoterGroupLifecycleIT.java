@@ -25,6 +25,8 @@ import org.chancery.ledger.raft.consensus.PendingAppend;
 import org.chancery.ledger.raft.consensus.RaftVoter;
 import org.chancery.ledger.raft.voter.VoterSlot;
 import org.chancery.testkit.KeepInFastTier;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -137,6 +139,7 @@ class VoterGroupLifecycleIT {
     }
 
     @Test
+    @Tag(Suite.CLUSTER)
     void entryThatIsTooLargeIsRejectedAndTheLargestIsNot() {
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
             Ledger ledger = group.ledger();
@@ -175,6 +178,7 @@ class VoterGroupLifecycleIT {
     }
 
     @Test
+    @Tag(Suite.CLUSTER)
     void subjectKeyQuorumIsReportedSeparatelyFromTheLedgers() throws Exception {
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
             Ledger ledger = group.ledger();
