@@ -36,13 +36,16 @@ import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.InboxService.Urgency;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.node.EngineNode;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests claiming the next task, and bulk operations, on a gated node. Each test uses its own district. */
 @EachDatabase
+@Tag(Suite.POSTGRES)
 class BulkTaskOperationTest {
 
     private static final Filter ALL = Filter.of(Scope.GROUPS);

@@ -192,6 +192,7 @@ class CaseCertificateVerificationTest {
 
     /** Matching the most findings that a file can hold takes about as long as reading them. */
     @Test
+    @Tag(Suite.FAULTS)
     void fileFullOfRecordingsIsDecidedAtOnce() throws Exception {
         CertificationPolicy one = new CertificationPolicy(policy.origin(), policy.witnessKeys(), 1);
         StringJoiner deviations = new StringJoiner(",");

@@ -16,7 +16,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -40,6 +42,7 @@ class DevLoadBalancerTest {
     }
 
     @Test
+    @Tag(Suite.CLUSTER)
     void clientOfAPausedNodeIsDisconnectedAndReachesTheNext() throws IOException {
         ServerSocket stopped = new ServerSocket(0, 0, LOOPBACK);
         opened.add(stopped);

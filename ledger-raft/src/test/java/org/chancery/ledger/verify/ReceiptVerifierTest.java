@@ -62,14 +62,10 @@ class ReceiptVerifierTest {
     }
 
     @Test
-    void anyChangedByteIsRejected() {
-        assertEveryChangeRejected(log.receipt(299));
-    }
-
-    @Test
     @Tag(Suite.FAULTS)
-    void anyChangedByteIsRejectedAtATileBorder() {
+    void anyChangedByteIsRejected() {
         assertEveryChangeRejected(log.receipt(255));
+        assertEveryChangeRejected(log.receipt(299));
     }
 
     private void assertEveryChangeRejected(byte[] receipt) {
