@@ -138,6 +138,16 @@ class BehindProxyIT {
                 .contains("not-found", "\"detail\"");
     }
 
+    @Test
+    void scriptsAreCacheableButPagesAreNot() throws Exception {
+        HttpResponse<String> page = get("/login");
+        assertThat(page.headers().firstValue("Cache-Control").orElseThrow()).contains("no-store");
+
+        HttpResponse<String> script = get(page.body().replaceFirst("(?s).*?(/VAADIN/build/[\\w-]+\\.js).*", "$1"));
+        assertThat(script.headers().allValues("Cache-Control")).containsExactly("max-age=3600");
+        assertThat(script.headers().map()).doesNotContainKeys("pragma", "expires");
+    }
+
     /** Immutable files stay cacheable forever, despite the default headers added to pages. */
     @Test
     void logsFilesSayHowLongTheyMayBeKept() throws Exception {

@@ -43,6 +43,7 @@ import org.springframework.security.web.authentication.www.BasicAuthenticationFi
 import org.springframework.security.web.csrf.CsrfFilter;
 import org.springframework.security.web.header.HeaderWriterFilter;
 import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
+import org.springframework.security.web.header.writers.StaticHeadersWriter;
 
 /** Defines one filter chain each for API clients, anonymous clients and console users. */
 @Configuration(proxyBeanMethods = false)
@@ -194,6 +195,9 @@ public class SecurityConfiguration {
                 .sessionManagement(sessions -> sessions.sessionAuthenticationStrategy(formLoginStrategy(ticketFilter)))
                 .headers(SecurityConfiguration::configureHsts)
                 .headers(SecurityConfiguration::writeHeadersEagerly)
+                // Spring's default adds "Pragma: no-cache", with which browsers revalidate every script on every page.
+                .headers(headers -> headers.cacheControl(HeadersConfigurer.CacheControlConfig::disable)
+                        .addHeaderWriter(new StaticHeadersWriter("Cache-Control", "no-store")))
                 .headers(headers -> headers.referrerPolicy(policy -> policy.policy(ReferrerPolicy.SAME_ORIGIN))
                         .contentSecurityPolicy(content -> content.policyDirectives(CONTENT_SECURITY_POLICY))
                         .frameOptions(HeadersConfigurer.FrameOptionsConfig::deny)
