@@ -14,10 +14,10 @@ public final class AxeScanner {
 
     private static final String RUN = """
             async (rules) => {
-              // A finding is as grave as its rule, so the slighter rules need not run to be left out below.
-              const slight = window.axe._audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
+              // A violation has its rule's impact, so low-impact rules need not run.
+              const minor = window.axe._audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
               const options = { resultTypes: ['violations'], selectors: false };
-              options.rules = Object.fromEntries(slight.map(({ id }) => [id, { enabled: false }]));
+              options.rules = Object.fromEntries(minor.map(({ id }) => [id, { enabled: false }]));
               if (rules.length > 0) options.runOnly = { type: 'rule', values: rules };
               const { violations } = await window.axe.run(document, options);
               return violations

@@ -8,6 +8,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ScreenshotScale;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -245,7 +246,8 @@ class BusinessRegistrationBrowserIT {
         assertThat(offline.locator(".withheld")).containsText("Identity number");
         // Enlarge it: at three pixels per module, decoding succeeds or fails depending on the content.
         offline.locator("svg.qr").evaluate("code => { code.style.width = '720px'; code.style.height = '720px'; }");
-        String code = QrReader.read(offline.locator("svg.qr").screenshot());
+        String code = QrReader.read(
+                offline.locator("svg.qr").screenshot(new Locator.ScreenshotOptions().setScale(ScreenshotScale.CSS)));
         assertThat(code).startsWith("http://localhost:").contains("/verify#");
         anonymous.navigate("verify" + code.substring(code.indexOf('#')));
         assertThat(anonymous.locator("[data-verdict=done] .notice-title")).containsText("有效");

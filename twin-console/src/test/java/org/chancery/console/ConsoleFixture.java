@@ -152,6 +152,7 @@ public final class ConsoleFixture implements AutoCloseable {
                 .setTimezoneId("Asia/Shanghai")
                 .setColorScheme(scheme)
                 .setReducedMotion(ReducedMotion.REDUCE) // without a GPU, every frame costs CPU time
+                .setDeviceScaleFactor(ScreenChecker.SCREENSHOTS ? 1 : 0.25) // the same layout in fewer pixels
                 .setViewportSize(width, height));
         context.setDefaultTimeout(BrowserRetry.TIMEOUT_MILLIS);
         Page page = context.newPage();

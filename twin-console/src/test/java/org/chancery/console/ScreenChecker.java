@@ -74,33 +74,29 @@ public final class ScreenChecker {
      */
     public void check(Page page, String name, String language) {
         checkLanguage(page, name, language);
-        check(page, name + "-" + language + "-wide", WIDE);
-        check(page, name + "-" + language + "-phone", PHONE);
-        check(page, name + "-" + language + "-desk", DESKTOP);
+        // Pairwise coverage: across both languages, each layout is scanned in each colour scheme.
+        boolean english = language.equals("en");
+        check(page, name + "-" + language + "-wide", WIDE, List.of()); // the same layout as the desktop
+        check(page, name + "-" + language + "-phone", PHONE, List.of(english ? ColorScheme.LIGHT : ColorScheme.DARK));
+        check(page, name + "-" + language + "-desk", DESKTOP, List.of(english ? ColorScheme.DARK : ColorScheme.LIGHT));
         page.setViewportSize(DESKTOP, HEIGHT);
+        setColorScheme(page, ColorScheme.LIGHT);
     }
 
-    /** Skips redundant checks: the wide layout equals the desktop one, and dark mode changes only colours. */
-    private void check(Page page, String name, int width) {
+    private void check(Page page, String name, int width, List<ColorScheme> schemes) {
         page.setViewportSize(width, HEIGHT);
         // The layout shows or hides its drawer in the frame after a resize. Before that, the content has the wrong
         // width.
         page.evaluate(
                 "async () => { await new Promise(requestAnimationFrame); await new Promise(requestAnimationFrame); }");
         checkHorizontalOverflow(page, name);
-        if (width == WIDE && !SCREENSHOTS) {
-            return;
+        for (ColorScheme scheme : SCREENSHOTS ? List.of(ColorScheme.DARK, ColorScheme.LIGHT) : schemes) {
+            String variant = name + "-" + scheme.name().toLowerCase(Locale.ROOT);
+            page.setViewportSize(width, height(page));
+            setColorScheme(page, scheme);
+            screenshot(page, variant);
+            AxeScanner.findViolations(page).forEach(rule -> findings.add(variant + ": " + rule));
         }
-        page.setViewportSize(width, height(page));
-        if (SCREENSHOTS || width == DESKTOP) {
-            setColorScheme(page, ColorScheme.DARK);
-            screenshot(page, name + "-dark");
-            (SCREENSHOTS ? AxeScanner.findViolations(page) : AxeScanner.findContrastViolations(page))
-                    .forEach(rule -> findings.add(name + "-dark: " + rule));
-        }
-        setColorScheme(page, ColorScheme.LIGHT);
-        screenshot(page, name + "-light");
-        AxeScanner.findViolations(page).forEach(rule -> findings.add(name + "-light: " + rule));
     }
 
     /** Waits for Vaadin's colour transitions, because contrast is too low halfway through them. */

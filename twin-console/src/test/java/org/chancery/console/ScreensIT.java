@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks every screen in both languages, light and dark, on desktop and phone. Screenshots are saved in target/screens.
+ * Checks the states of screens that {@link EveryRouteIT} does not show, such as errors and empty lists.
  */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.ACCESSIBILITY)
@@ -106,16 +106,12 @@ class ScreensIT {
     @ValueSource(strings = {"zh-CN", "en"})
     void aVisitor(String language) throws Exception {
         Page page = openPage("", language);
-        page.navigate("login");
-        page.locator(".demo").waitFor();
-        screens.check(page, "login", language);
         page.navigate("login?error");
         page.locator(".demo").waitFor();
         screens.check(page, "login-wrong", language);
 
         page.navigate("verify");
         page.locator("#receipt-file").waitFor();
-        screens.check(page, "verify", language);
         console.awaitCheckpoint();
         Receipt receipt = console.bean(Engine.class)
                 .cases()
@@ -229,19 +225,14 @@ class ScreensIT {
     void anApplicant(String language) {
         Page page = openPage("founder", language);
         page.locator(".services a").first().waitFor();
-        screens.check(page, "services", language);
         page.navigate("apply/form/est");
         new FormJsPage(page);
-        screens.check(page, "apply", language);
         page.reload();
         FormJsPage form = new FormJsPage(page);
         assertThat(page.locator("chancery-form > .hint")).hasCount(0); // nothing was typed, so nothing is restored
         form.text("legalRepId", "650102199003074517").submit();
         page.locator(".error-summary").waitFor();
         screens.check(page, "apply-wrong", language);
-        page.navigate("applied/" + openCase.number());
-        page.locator(".confirmation").waitFor();
-        screens.check(page, "applied", language);
         page.navigate("cases");
         page.locator(".rows td").first().waitFor();
         screens.check(page, "cases-mine", language);
@@ -303,7 +294,6 @@ class ScreensIT {
         assertThat(integrity.check(Duration.ofSeconds(60)).isConsistent()).isTrue();
         page.navigate("ledger");
         page.locator(".rows td").first().waitFor();
-        screens.check(page, "ledger", language);
         withoutAQuorum(() -> {
             page.locator(".notice-problem").waitFor();
             screens.check(page, "ledger-stopped", language);
