@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a state-changing method of a service. In a cluster the leader executes it exactly once. All other methods are
- * served from local state.
+ * Marks a state-changing method of a service. In a cluster the leader executes it exactly once, unless it belongs to
+ * an {@link AtMostOnceService}. All other methods are served from local state.
  *
  * <p>The method's first record carries the command's id, so the next leader can see whether it has run. Arguments and
  * result travel between nodes as JSON. The implementation checks the caller's permissions.
@@ -30,4 +30,7 @@ public @interface Command {
 
     /** Whether the command's changes must be readable on the calling node when it returns. */
     boolean readYourWrites() default true;
+
+    /** Whether an at-most-once command stops waiting for a leader that has been replaced and may never respond. */
+    boolean abandonOnLeaderChange() default false;
 }

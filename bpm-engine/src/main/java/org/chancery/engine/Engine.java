@@ -2,6 +2,7 @@ package org.chancery.engine;
 
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.ledger.Ledger;
 
@@ -11,6 +12,9 @@ import org.chancery.ledger.Ledger;
  * <p>All methods are thread-safe. See {@link EngineException} for errors.
  */
 public interface Engine extends EngineServices, AutoCloseable {
+
+    /** Adds a service that is implemented outside the engine. The factory is called for every shard, also later. */
+    <T> void register(Class<T> type, Function<Engine, T> factory);
 
     /** Rebuilds the state from the ledger and compares it with the live database row by row (I3). */
     AuditReport audit(Actor actor);

@@ -1,10 +1,18 @@
 package org.chancery.engine.cluster;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.chancery.engine.AtMostOnceService;
 import org.chancery.engine.Command;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.command.ServiceCall;
@@ -19,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Forwards commands to the leader. If the leader fails or loses leadership, the command is retried on the next leader,
- * which deduplicates it by id. The caller only notices a delay.
+ * which deduplicates it by id. The caller only notices a delay. See {@link AtMostOnceService} for the exception.
  */
 public final class LeaderForwarder implements ServiceInvoker {
 
@@ -27,6 +35,13 @@ public final class LeaderForwarder implements ServiceInvoker {
 
     /** The messaging topic for forwarded commands. */
     private static final String TOPIC = "command";
+
+    public static final String PROBE_TOPIC = "command-probe";
+    public static final String AT_MOST_ONCE_TOPIC = "command-once";
+    private static final byte[] WRITABLE = {1};
+
+    /** Time limit for an at-most-once command, which may be a long poll. */
+    private static final Duration AT_MOST_ONCE_TIMEOUT = Duration.ofSeconds(60);
 
     /** Covers a failover: an election and opening the new leader's gate take about three seconds. */
     static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
@@ -42,6 +57,7 @@ public final class LeaderForwarder implements ServiceInvoker {
     /** Marks a local commit, which is already visible and whose trace the gate has logged. */
     private static final long LOCAL_COMMIT = 0;
 
+    private final ServiceRegistry registry;
     private final ClusterMessaging members;
     private final IdempotentCommandExecutor executor;
     private final ServiceInvoker next;
@@ -70,17 +86,26 @@ public final class LeaderForwarder implements ServiceInvoker {
             ClusterMessaging members,
             BooleanSupplier open,
             Replay replay) {
+        this.registry = registry;
         this.members = members;
         this.executor = new IdempotentCommandExecutor(registry, next, ledger, open);
         this.next = next;
         this.replay = replay;
         members.registerHandler(TOPIC, executor::handleRequest);
+        members.registerHandler(PROBE_TOPIC, this::handleProbe);
+        members.registerHandler(AT_MOST_ONCE_TOPIC, this::handleAtMostOnce);
     }
 
     @Override
     public Object invoke(ServiceCall call) {
         Optional<Command> command = call.command();
-        return command.isPresent() ? execute(call, command.get()) : next.invoke(call);
+        if (command.isEmpty()) {
+            return next.invoke(call);
+        }
+        Optional<AtMostOnceService> service = command.map(Command::value).flatMap(registry::findAtMostOnceService);
+        return service.isPresent()
+                ? executeAtMostOnce(call, command.get(), service.get())
+                : execute(call, command.get());
     }
 
     /**
@@ -165,6 +190,77 @@ public final class LeaderForwarder implements ServiceInvoker {
         } catch (LedgerException e) {
             throw new NoResponseException(leader, e);
         }
+    }
+
+    /** Waits out an election. Repeats only what changed nothing: the probe, or a command that was declined. */
+    private Optional<?> executeAtMostOnce(ServiceCall call, Command command, AtMostOnceService service) {
+        long deadline = System.nanoTime() + RETRY_TIMEOUT.toNanos();
+        while (service.shouldForward()
+                && System.nanoTime() - deadline < 0
+                && !Thread.currentThread().isInterrupted()) {
+            Optional<?> result = service.isWritable()
+                    ? (Optional<?>) next.invoke(call)
+                    : members.leader()
+                            .filter(leader -> !leader.equals(members.self()) && probe(leader, command))
+                            .flatMap(leader -> sendAtMostOnce(leader, call, command));
+            if (result.isPresent()) {
+                return result;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_DELAY_MILLIS));
+        }
+        return Optional.empty();
+    }
+
+    private boolean probe(String leader, Command command) {
+        try {
+            byte[] name = command.value().getBytes(StandardCharsets.UTF_8);
+            return Arrays.equals(WRITABLE, members.request(leader, PROBE_TOPIC, name, REQUEST_TIMEOUT));
+        } catch (LedgerException unreachable) {
+            return false;
+        }
+    }
+
+    private byte[] handleProbe(byte[] command) {
+        return registry.findAtMostOnceService(new String(command, StandardCharsets.UTF_8))
+                .filter(AtMostOnceService::isWritable)
+                .map(service -> WRITABLE)
+                .orElse(new byte[0]);
+    }
+
+    /** @throws EngineException.UnknownOutcome with a cause that says why there is no response */
+    private Optional<?> sendAtMostOnce(String leader, ServiceCall call, Command command) {
+        UUID id = UUID.randomUUID();
+        byte[] request = CommandCodec.encode(id, call, 0); // no term: it is never retried on a later leader
+        Future<CommandCodec.Response> response = CompletableFuture.supplyAsync(
+                () -> CommandCodec.decodeResponse(
+                        members.request(leader, AT_MOST_ONCE_TOPIC, request, AT_MOST_ONCE_TIMEOUT),
+                        call.method().getGenericReturnType()),
+                Thread::startVirtualThread);
+        while (true) {
+            boolean replaced = members.leader().filter(leader::equals).isEmpty();
+            try {
+                return (Optional<?>) response.get(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                        .result();
+            } catch (TimeoutException timeout) {
+                if (replaced && command.abandonOnLeaderChange()) {
+                    throw new EngineException.UnknownOutcome(
+                            id, new TimeoutException(leader + " is no longer the leader"));
+                }
+            } catch (ExecutionException failed) {
+                throw new EngineException.UnknownOutcome(id, failed.getCause());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new EngineException.UnknownOutcome(id, new InterruptedException("this node is stopping"));
+            }
+        }
+    }
+
+    /** An exception fails the request, so the sender reports an unknown outcome. */
+    private byte[] handleAtMostOnce(byte[] payload) {
+        CommandCodec.Request request = CommandCodec.decodeRequest(payload);
+        Optional<?> result = registry.findAtMostOnceService(request.command())
+                .flatMap(service -> (Optional<?>) next.invoke(CommandCodec.decodeCall(request, registry)));
+        return CommandCodec.encode(new CommandCodec.Response(result, 0));
     }
 
     /** The leader did not respond, so it may or may not have executed the command. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.chancery.engine.AtMostOnceService;
 import org.chancery.engine.Command;
 import org.chancery.engine.EngineServices;
 
@@ -56,10 +57,14 @@ public final class ServiceRegistry implements ServiceInvoker {
     private void registerCommand(Class<?> type, Method method) {
         require(!method.isDefault(), method, "is a default method, so it cannot be a command");
         Class<?> result = method.getReturnType();
-        boolean recoverable = findRetryMethod(method)
-                .map(retry -> retry.getGenericReturnType().equals(method.getGenericReturnType()))
-                .orElse(result == void.class || result == String.class);
-        require(recoverable, method, "needs an onRetry method with the same return type");
+        if (AtMostOnceService.class.isAssignableFrom(type)) {
+            require(result == Optional.class, method, "must return an Optional");
+        } else {
+            boolean recoverable = findRetryMethod(method)
+                    .map(retry -> retry.getGenericReturnType().equals(method.getGenericReturnType()))
+                    .orElse(result == void.class || result == String.class);
+            require(recoverable, method, "needs an onRetry method with the same return type");
+        }
         String name = method.getAnnotation(Command.class).value();
         require(commands.putIfAbsent(name, new RegisteredCommand(type, method)) == null, name, "names two commands");
     }
@@ -78,6 +83,14 @@ public final class ServiceRegistry implements ServiceInvoker {
     /** Returns the commands by their names in the cluster protocol. Other nodes can call nothing else. */
     public Map<String, RegisteredCommand> commands() {
         return Collections.unmodifiableMap(commands);
+    }
+
+    /** Returns the service that implements the named command, if it is an at-most-once command. */
+    public Optional<AtMostOnceService> findAtMostOnceService(String command) {
+        return Optional.ofNullable(commands.get(command))
+                .map(RegisteredCommand::service)
+                .filter(AtMostOnceService.class::isAssignableFrom)
+                .map(type -> (AtMostOnceService) get(type).implementation());
     }
 
     /** Returns one shard's services, called through the given chain. */

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceCheckerFactory;
 import org.chancery.engine.Actor;
@@ -280,6 +281,11 @@ public final class EngineNode implements Engine {
     @Override
     public <T> T service(Class<T> type) {
         return services.service(type);
+    }
+
+    @Override
+    public <T> void register(Class<T> type, Function<Engine, T> factory) {
+        registry().register(type, factory.apply(this));
     }
 
     ServiceRegistry registry() {

@@ -1,9 +1,13 @@
 package org.chancery.engine.node;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.engine.Actor;
@@ -42,6 +46,8 @@ public final class ShardedEngine implements Engine {
     private final EngineServices services;
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<CommitTiming>> commitListeners = new CopyOnWriteArrayList<>();
+    private final Map<String, Engine> started = new HashMap<>();
+    private final List<Consumer<Engine>> registrations = new ArrayList<>();
 
     private ShardedEngine(EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints) {
         LocalShardReplicas replicas = new LocalShardReplicas();
@@ -49,8 +55,9 @@ public final class ShardedEngine implements Engine {
                 config, ledger, keys, failpoints, new ShardContext(ShardRegistry.MAIN, replicas, config.clock())));
         shards = new DefaultShardRegistry(main, replicas, keys, (name, shardLedger) -> {
             ShardContext shard = new ShardContext(name, replicas, config.clock());
-            return attachChecker(forwardEvents(
-                    EngineNode.start(config.forShard(name), shardLedger, keysForShard(name, keys), failpoints, shard)));
+            EngineNode node =
+                    EngineNode.start(config.forShard(name), shardLedger, keysForShard(name, keys), failpoints, shard);
+            return addRegisteredServices(name, attachChecker(forwardEvents(node)));
         });
         services = main.registry().crossShardProxies(new ShardRouter(shards));
     }
@@ -97,6 +104,19 @@ public final class ShardedEngine implements Engine {
             shard.close();
             throw e;
         }
+    }
+
+    private synchronized Engine addRegisteredServices(String name, Engine shard) {
+        registrations.forEach(registration -> registration.accept(shard));
+        started.put(name, shard);
+        return shard;
+    }
+
+    @Override
+    public synchronized <T> void register(Class<T> type, Function<Engine, T> factory) {
+        main.register(type, factory);
+        registrations.add(shard -> shard.register(type, factory));
+        started.values().forEach(registrations.getLast());
     }
 
     public ShardRegistry shards() {

@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -20,11 +21,16 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
+import org.chancery.engine.AtMostOnceService;
+import org.chancery.engine.Command;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.fixtures.FakeClusterMessaging;
+import org.chancery.engine.fixtures.ForwardingEngineFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.identity.RequestTraceContext;
@@ -53,6 +59,10 @@ class LeaderForwarderTest {
     private final List<String> claimed = new ArrayList<>();
     private boolean open = true;
     private Supplier<RuntimeException> failure = () -> null;
+
+    private final Map<String, UnaryOperator<byte[]>> handlers = new HashMap<>();
+    private final EchoNode first = new EchoNode("voter-1");
+    private final EchoNode second = new EchoNode("voter-2");
 
     /** A fake task service whose claims append a record, as the commit gate would. */
     private final UserTaskService tasks = (UserTaskService) Proxy.newProxyInstance(
@@ -383,5 +393,108 @@ class LeaderForwarderTest {
         CommandCodec.Request request =
                 CommandCodec.decodeRequest(CommandCodec.encode(UUID.randomUUID(), complete, TERM));
         assertThat(CommandCodec.decodeCall(request, services(tasks))).isEqualTo(complete);
+    }
+
+    public interface EchoService extends AtMostOnceService {
+        @Command("echo")
+        Optional<byte[]> echo(byte[] body);
+    }
+
+    /** A member with an at-most-once service. Only {@code voter-1} is writable at first. */
+    private final class EchoNode implements EchoService {
+        private final EchoService forwarded;
+        private boolean writable;
+        private boolean forwarding = true;
+        private int executions;
+
+        EchoNode(String name) {
+            writable = name.equals("voter-1");
+            Engine engine = ForwardingEngineFixture.create(
+                    new FakeClusterMessaging(name, handlers), EngineAvailability.STANDBY);
+            engine.register(EchoService.class, shard -> this);
+            forwarded = engine.service(EchoService.class);
+        }
+
+        @Override
+        public Optional<byte[]> echo(byte[] body) {
+            if (!writable) {
+                return Optional.empty();
+            }
+            executions++;
+            return Optional.of(body);
+        }
+
+        @Override
+        public boolean isWritable() {
+            return writable;
+        }
+
+        @Override
+        public boolean shouldForward() {
+            return forwarding;
+        }
+    }
+
+    /** Intercepts the requests to {@code voter-1}. */
+    private void intercept(String topic, UnaryOperator<UnaryOperator<byte[]>> interceptor) {
+        handlers.compute("voter-1" + topic, (same, handler) -> interceptor.apply(handler));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{\"fee\": 0.12345678901234567890}", "\0\377"})
+    void atMostOnceCommandKeepsItsBytes(String text) {
+        byte[] body = text.getBytes(StandardCharsets.ISO_8859_1);
+
+        assertThat(second.forwarded.echo(body).orElseThrow()).isEqualTo(body);
+        assertThat(first.executions).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void atMostOnceCommandIsNotRetriedAfterALostOrUnreadableResponse(boolean lost) {
+        intercept(LeaderForwarder.AT_MOST_ONCE_TOPIC, handler -> request -> {
+            handler.apply(request);
+            return lost ? failConnection() : "{}".getBytes(StandardCharsets.UTF_8);
+        });
+
+        assertThatThrownBy(() -> second.forwarded.echo(new byte[1])).isInstanceOf(EngineException.UnknownOutcome.class);
+        assertThat(first.executions).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void atMostOnceCommandIsNotSentToALeaderThatFailsTheProbe(boolean dead) {
+        first.writable = false;
+        intercept(LeaderForwarder.AT_MOST_ONCE_TOPIC, handler -> request -> failConnection());
+        intercept(LeaderForwarder.PROBE_TOPIC, handler -> request -> {
+            second.forwarding = false;
+            return dead ? failConnection() : handler.apply(request);
+        });
+
+        assertThat(second.forwarded.echo(new byte[1])).isEmpty();
+    }
+
+    @Test
+    void declinedAtMostOnceCommandRunsOnTheNextLeader() {
+        intercept(LeaderForwarder.AT_MOST_ONCE_TOPIC, handler -> request -> {
+            first.writable = false;
+            second.writable = true;
+            return handler.apply(request);
+        });
+
+        assertThat(second.forwarded.echo(new byte[1])).isPresent();
+        assertThat(first.executions).isZero();
+        assertThat(second.executions).isOne();
+    }
+
+    @Test
+    void exactlyOnceCommandCannotBypassDeduplication() {
+        FakeClusterMessaging members = new FakeClusterMessaging("voter-1", new HashMap<>());
+        ForwardingEngineFixture.create(members, EngineAvailability.OPEN).register(UserTaskService.class, it -> tasks);
+        byte[] request = CommandCodec.encode(UUID.randomUUID(), CLAIM, TERM);
+
+        members.request("voter-1", LeaderForwarder.AT_MOST_ONCE_TOPIC, request, Duration.ZERO);
+
+        assertThat(claimed).isEmpty();
     }
 }
