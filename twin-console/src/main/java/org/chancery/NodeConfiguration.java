@@ -303,8 +303,8 @@ class NodeConfiguration {
                 certificates,
                 () -> environment.getProperty("server.address", "127.0.0.1") + ":"
                         + environment.getRequiredProperty("local.server.port"));
-        FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>(
-                new RestForwardingFilter(shards, engine.ledger().messaging().orElseThrow(), localClient));
+        RestForwardingFilter.registerService(engine, localClient);
+        FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>(new RestForwardingFilter(shards));
         filter.addUrlPatterns(ENGINE_REST);
         filter.setOrder(Ordered.LOWEST_PRECEDENCE - 1);
         return filter;

@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.chancery.console.security.ReadConsistencyFilter;
+import org.chancery.engine.AtMostOnceService;
+import org.chancery.engine.Command;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.engine.node.EngineRestEndpoint;
-import org.chancery.ledger.ClusterMessaging;
+import org.chancery.engine.rest.BufferedBodyRequest;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -38,12 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class RestForwardingFilter implements Filter {
 
-    private static final String TOPIC = "engine-rest";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-    /** Interval for rechecking leadership while waiting, since a stopped or partitioned leader never responds. */
-    private static final Duration LEADER_CHECK_INTERVAL = Duration.ofSeconds(2);
-
     private static final int MAX_BYTES = 8 * 1024 * 1024;
 
     /** Headers that identify the caller and describe the content and the expected response. */
@@ -59,22 +54,48 @@ final class RestForwardingFilter implements Filter {
             List.of("Content-Type", "Retry-After", "Location", TraceFilter.LEAF, ReadConsistencyFilter.SHOWS_HEADER);
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    private final ShardLeaderLocator leaders;
-    private final ClusterMessaging messaging;
+    private final ShardRegistry shards;
+
+    /** Executes REST writes on a shard's leader. Bodies are bytes, so that encoding cannot change their numbers. */
+    public interface RestWriteService extends AtMostOnceService {
+        @Command(value = "engine-rest.write", abandonOnLeaderChange = true)
+        Optional<ForwardedResponse> write(ForwardedRequest request);
+    }
 
     /** @param site the scheme, host and port that the caller used */
-    private record ForwardedRequest(
+    public record ForwardedRequest(
             String method, String site, String address, String client, Map<String, String> headers, byte[] body) {}
 
-    private record ForwardedResponse(int status, Map<String, String> headers, byte[] body) {}
+    public record ForwardedResponse(int status, Map<String, String> headers, byte[] body) {}
 
-    /** @param messaging the main ledger's messaging, which carries the requests of all shards */
-    RestForwardingFilter(ShardRegistry shards, ClusterMessaging messaging, LocalConsoleClient localClient) {
-        this.leaders = new ShardLeaderLocator(shards, messaging);
-        this.messaging = messaging;
-        messaging.registerHandler(
-                TOPIC,
-                call -> JSON.writeValueAsBytes(execute(localClient, JSON.readValue(call, ForwardedRequest.class))));
+    private record LocalRestWriter(Engine shard, LocalConsoleClient localClient) implements RestWriteService {
+        @Override
+        public Optional<ForwardedResponse> write(ForwardedRequest request) {
+            return Optional.of(execute(localClient, request));
+        }
+
+        @Override
+        public boolean isWritable() {
+            EngineAvailability availability = shard.availability();
+            return availability == EngineAvailability.OPEN || availability == EngineAvailability.NO_SUBJECT_KEYS;
+        }
+
+        @Override
+        public boolean shouldForward() {
+            return switch (shard.availability()) {
+                case STANDBY, NO_QUORUM, CATCHING_UP -> true;
+                case OPEN, NO_SUBJECT_KEYS, DISK_FULL, NO_DATABASE, DIVERGED -> false;
+            };
+        }
+    }
+
+    RestForwardingFilter(ShardRegistry shards) {
+        this.shards = shards;
+    }
+
+    /** Adds the service that the filter calls to all of an engine's shards. */
+    static void registerService(Engine engine, LocalConsoleClient localClient) {
+        engine.register(RestWriteService.class, shard -> new LocalRestWriter(shard, localClient));
     }
 
     @Override
@@ -86,16 +107,34 @@ final class RestForwardingFilter implements Filter {
         boolean local = request.getMethod().equals("GET")
                 || EngineRestEndpoint.isForwardedToLeader(request.getMethod(), path)
                 || request.getContentLengthLong() > MAX_BYTES;
-        Optional<String> leader = local ? Optional.empty() : leaders.awaitRemoteLeader(shard);
-        if (leader.isEmpty()) {
+        Optional<RestWriteService> service = local ? Optional.empty() : findService(shard);
+        if (service.filter(RestWriteService::shouldForward).isEmpty()) {
             chain.doFilter(incoming, outgoing); // the engine rejects oversized requests, or reports why it cannot write
             return;
         }
-        ForwardedResponse reply = forward(shard, leader.get(), toForwardedRequest(request));
+        ForwardedRequest call = toForwardedRequest(request);
+        Optional<ForwardedResponse> reply;
+        try {
+            reply = service.get().write(call);
+        } catch (EngineException.UnknownOutcome e) {
+            reply = Optional.of(unknownOutcome(e.getCause().getMessage()));
+        }
+        if (reply.isEmpty()) { // this node has become the leader, or there is none
+            chain.doFilter(new BufferedBodyRequest(request, call.body(), request.getContentLength()), outgoing);
+            return;
+        }
         HttpServletResponse response = (HttpServletResponse) outgoing;
-        response.setStatus(reply.status());
-        reply.headers().forEach(response::setHeader);
-        response.getOutputStream().write(reply.body());
+        response.setStatus(reply.get().status());
+        reply.get().headers().forEach(response::setHeader);
+        response.getOutputStream().write(reply.get().body());
+    }
+
+    private Optional<RestWriteService> findService(String name) {
+        return shards.all().stream()
+                .filter(shard -> shard.name().equals(name))
+                .findFirst()
+                .flatMap(ShardRegistry.Shard::engine)
+                .map(engine -> engine.service(RestWriteService.class));
     }
 
     private static ForwardedRequest toForwardedRequest(HttpServletRequest request) throws IOException {
@@ -113,29 +152,6 @@ final class RestForwardingFilter implements Filter {
                 request.getRemoteAddr(),
                 headers,
                 request.getInputStream().readNBytes(MAX_BYTES));
-    }
-
-    private ForwardedResponse forward(String shard, String leader, ForwardedRequest call) {
-        Future<byte[]> future = CompletableFuture.supplyAsync(
-                () -> messaging.request(leader, TOPIC, JSON.writeValueAsBytes(call), TIMEOUT),
-                Thread::startVirtualThread);
-        while (true) {
-            boolean stillLeader =
-                    leaders.knownLeader(shard).filter(leader::equals).isPresent();
-            try {
-                return JSON.readValue(
-                        future.get(LEADER_CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS), ForwardedResponse.class);
-            } catch (TimeoutException timeout) {
-                if (!stillLeader) {
-                    return unknownOutcome(leader + " is no longer the leader");
-                }
-            } catch (ExecutionException failed) {
-                return unknownOutcome(failed.getCause().getMessage());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return unknownOutcome("this node is stopping");
-            }
-        }
     }
 
     /** The leader may have executed the request before it failed. */

@@ -26,14 +26,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
-import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.chancery.console.FakeShardRegistry;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.cluster.LeaderForwarder;
 import org.chancery.engine.fixtures.FakeClusterMessaging;
+import org.chancery.engine.fixtures.ForwardingEngineFixture;
 import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.ClusterMessaging;
@@ -199,7 +200,7 @@ class RestForwardingFilterTest {
         CompletableFuture<Void> resume = new CompletableFuture<Void>().completeOnTimeout(null, 50, TimeUnit.SECONDS);
         FakePeers members = new FakePeers();
         members.beforeSend = (member, topic) -> {
-            if (topic.equals("engine-rest")) {
+            if (topic.equals(LeaderForwarder.AT_MOST_ONCE_TOPIC)) {
                 currentLeader.set("voter-3");
                 resume.join();
             }
@@ -212,12 +213,30 @@ class RestForwardingFilterTest {
         assertThat(answer.getContentAsString()).contains("voter-1 is no longer the leader");
     }
 
-    private MockHttpServletResponse post(ShardRegistry shards, ClusterMessaging members, String path) throws Exception {
+    @Test
+    void callThatFindsNoLeaderReachesTheLocalEngineWithItsBody() throws Exception {
+        FakePeers members = new FakePeers();
+        members.beforeSend = (member, topic) -> {
+            Thread.currentThread().interrupt(); // ends the search without waiting for its timeout
+            throw new LedgerException.Unavailable("refused", null);
+        };
+        MockHttpServletRequest request = new MockHttpServletRequest("POST", "/engine-rest/message");
+        request.setContent("{\"fee\": 1.10}".getBytes(UTF_8));
+        MockFilterChain chain = new MockFilterChain();
+
+        members.filter(STANDBY, LocalConsoleClient.of(null, null, this::address))
+                .doFilter(request, new MockHttpServletResponse(), chain);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(chain.getRequest().getInputStream().readAllBytes()).isEqualTo(request.getContentAsByteArray());
+    }
+
+    private MockHttpServletResponse post(ShardRegistry shards, FakePeers members, String path) throws Exception {
         MockHttpServletRequest request = new MockHttpServletRequest("POST", "/engine-rest" + path);
         request.setServerName("permits.example");
         request.setPathInfo(path);
         MockHttpServletResponse response = new MockHttpServletResponse();
-        new RestForwardingFilter(shards, members, LocalConsoleClient.of(null, null, this::address))
+        members.filter(shards, LocalConsoleClient.of(null, null, this::address))
                 .doFilter(request, response, new MockFilterChain());
         return response;
     }
@@ -269,7 +288,7 @@ class RestForwardingFilterTest {
     }
 
     private void assertForwards(LocalConsoleClient own) throws Exception {
-        RestForwardingFilter relay = new RestForwardingFilter(STANDBY, new FakePeers(), own);
+        RestForwardingFilter relay = new FakePeers().filter(STANDBY, own);
         MockHttpServletRequest request = new MockHttpServletRequest("POST", "/engine-rest/external-task/1/complete");
         request.addHeader("traceparent", "00-" + TRACE + "-00f067aa0ba902b7-01");
         MockHttpServletResponse response = new MockHttpServletResponse();
@@ -311,39 +330,41 @@ class RestForwardingFilterTest {
         assertThat(response.getHeader("Chancery-Leaf")).isEqualTo("4, 5");
     }
 
-    /** Simulates both peers, handling requests on separate threads. Every peer claims to be the executing node. */
-    private static final class FakePeers extends FakeClusterMessaging {
+    /** Simulates both peers. Every peer claims to be the executing node. */
+    private static final class FakePeers {
 
         private final List<String> called = new ArrayList<>();
-        private UnaryOperator<byte[]> handler = payload -> payload;
         private BiConsumer<String, String> beforeSend = (member, topic) -> {};
 
-        FakePeers() {
-            super("voter-2", new HashMap<>());
+        /** Returns the filter of a node whose shards have these states and leaders. */
+        RestForwardingFilter filter(ShardRegistry shards, LocalConsoleClient client) {
+            return new RestForwardingFilter(new FakeShardRegistry(shards.all().stream()
+                    .map(shard -> FakeShardRegistry.running(
+                            shard.name(), connect(shard.engine().orElseThrow(), client)))
+                    .toList()));
         }
 
-        @Override
-        public byte[] request(String member, String topic, byte[] payload, Duration timeout) {
-            beforeSend.accept(member, topic);
-            if (topic.equals("executes")) {
-                return new byte[] {1};
-            }
-            called.add(member);
-            List<byte[]> answer = new ArrayList<>();
-            Thread thread = Thread.ofPlatform().start(() -> answer.add(handler.apply(payload)));
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-            return answer.getFirst();
-        }
+        private Engine connect(Engine shard, LocalConsoleClient client) {
+            ClusterMessaging peer = new FakeClusterMessaging("peer", new HashMap<>());
+            RestForwardingFilter.registerService(ForwardingEngineFixture.create(peer, EngineAvailability.OPEN), client);
+            ClusterMessaging own = new FakeClusterMessaging("voter-2", new HashMap<>()) {
+                @Override
+                public Optional<String> leader() {
+                    return shard.ledger().messaging().orElseThrow().leader();
+                }
 
-        @Override
-        public void registerHandler(String topic, UnaryOperator<byte[]> given) {
-            if (topic.equals("engine-rest")) {
-                handler = given;
-            }
+                @Override
+                public byte[] request(String member, String topic, byte[] payload, Duration timeout) {
+                    beforeSend.accept(member, topic);
+                    if (!topic.equals(LeaderForwarder.PROBE_TOPIC)) {
+                        called.add(member);
+                    }
+                    return peer.request("peer", topic, payload, timeout);
+                }
+            };
+            Engine engine = ForwardingEngineFixture.create(own, shard.availability());
+            RestForwardingFilter.registerService(engine, client);
+            return engine;
         }
     }
 }

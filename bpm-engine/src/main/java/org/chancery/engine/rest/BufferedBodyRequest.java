@@ -10,23 +10,30 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
 /** A request whose body has already been read and is served from memory. */
-final class BufferedBodyRequest extends HttpServletRequestWrapper {
+public final class BufferedBodyRequest extends HttpServletRequestWrapper {
 
     private final byte[] body;
+    private final int contentLength;
 
     BufferedBodyRequest(HttpServletRequest request, byte[] body) {
+        this(request, body, body.length);
+    }
+
+    /** @param contentLength the length to report; -1 for a chunked request */
+    public BufferedBodyRequest(HttpServletRequest request, byte[] body, int contentLength) {
         super(request);
         this.body = body.clone();
+        this.contentLength = contentLength;
     }
 
     @Override
     public int getContentLength() {
-        return body.length;
+        return contentLength;
     }
 
     @Override
     public long getContentLengthLong() {
-        return body.length;
+        return contentLength;
     }
 
     @Override
