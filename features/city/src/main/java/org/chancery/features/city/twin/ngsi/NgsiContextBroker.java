@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.NgsiService;
@@ -51,16 +52,17 @@ public final class NgsiContextBroker implements NgsiService, AutoCloseable {
     /**
      * @param readModels see {@link org.chancery.features.city.twin.DigitalTwin#readModel}
      * @param validator see {@link org.chancery.features.city.twin.KnowledgeGraph#validate}
-     * @param members empty unless this node is part of a cluster
+     * @param engine forwards writes if this node is part of a cluster
      */
     public NgsiContextBroker(
             TwinJournal journal,
             Function<Actor, TwinReadModel> readModels,
             Function<CityEntity, List<String>> validator,
-            Optional<ClusterMessaging> members,
+            Optional<Engine> engine,
             NotificationPolicy policy,
             Clock clock) {
         this.readModels = readModels;
+        Optional<ClusterMessaging> members = engine.flatMap(it -> it.ledger().messaging());
         EntityWriter writer = new EntityWriter(
                 journal, validator, members.map(ClusterMessaging::self).orElse(STANDALONE_NODE), clock);
         sender = new NgsiNotificationSender(policy);
@@ -69,7 +71,7 @@ public final class NgsiContextBroker implements NgsiService, AutoCloseable {
         registerWriteRoutes(new EntityWriteHandler(writer), new EntityBatchHandler(writer));
         registerDocumentRoutes(
                 new SubscriptionHandler(writer, notifier, policy.hosts(), clock), new JsonLdContextHandler(writer));
-        forwarder = members.map(others -> new NgsiWriteForwarder(others, journal, this::handleLocally));
+        forwarder = members.map(any -> new NgsiWriteForwarder(engine.orElseThrow(), journal, this::handleLocally));
     }
 
     private void registerReadRoutes() {

@@ -78,7 +78,7 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
                     replica,
                     replica::readModel,
                     graph::validate,
-                    engine.ledger().messaging(),
+                    Optional.of(engine),
                     config.notificationPolicy(),
                     config.clock()));
         } catch (RuntimeException | Error e) {

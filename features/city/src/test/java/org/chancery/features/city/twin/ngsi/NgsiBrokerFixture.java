@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.console.ManuallySetClock;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.fixtures.ForwardingEngineFixture;
 import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
@@ -45,7 +48,8 @@ final class NgsiBrokerFixture implements AutoCloseable {
     NgsiContextBroker broker(TwinFixture node, Optional<ClusterMessaging> members, List<String> hosts) {
         NgsiService.NotificationPolicy audience =
                 new NgsiService.NotificationPolicy(hosts, person -> Optional.ofNullable(accounts.get(person)));
-        return new NgsiContextBroker(node.journal(), node::readModel, graph::validate, members, audience, clock);
+        Optional<Engine> engine = members.map(it -> ForwardingEngineFixture.create(it, EngineAvailability.STANDBY));
+        return new NgsiContextBroker(node.journal(), node::readModel, graph::validate, engine, audience, clock);
     }
 
     static SensorReading reading(String device, String attribute, long minute, Object value, ReadingQuality quality) {

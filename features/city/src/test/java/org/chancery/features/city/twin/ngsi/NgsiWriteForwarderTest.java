@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.cluster.LeaderForwarder;
 import org.chancery.engine.fixtures.FakeClusterMessaging;
 import org.chancery.features.city.twin.TwinFixture;
 import org.chancery.ledger.LedgerException;
@@ -58,7 +59,7 @@ class NgsiWriteForwarderTest {
     @Test
     void leaderCommitsItInTheCallersNameAndNeverHearsTheirPassword() {
         List<String> sent = new ArrayList<>();
-        intercept(NgsiWriteForwarder.WRITE, handler -> request -> {
+        intercept(LeaderForwarder.AT_MOST_ONCE_TOPIC, handler -> request -> {
             sent.add(new String(request, UTF_8));
             return handler.apply(request);
         });
@@ -93,7 +94,7 @@ class NgsiWriteForwarderTest {
 
     @Test
     void writeThatFindsItsLeaderDeadWaitsForTheNext() {
-        intercept(NgsiWriteForwarder.LEADER_PROBE, handler -> request -> {
+        intercept(LeaderForwarder.PROBE_TOPIC, handler -> request -> {
             second.becomeLeader();
             throw new LedgerException.Unavailable("dead", null);
         });
@@ -109,7 +110,7 @@ class NgsiWriteForwarderTest {
 
     @Test
     void writeIsRetriedIfTheLeaderStepsDownFirst() {
-        intercept(NgsiWriteForwarder.WRITE, handler -> request -> {
+        intercept(LeaderForwarder.AT_MOST_ONCE_TOPIC, handler -> request -> {
             second.becomeLeader();
             return handler.apply(request);
         });
@@ -120,7 +121,7 @@ class NgsiWriteForwarderTest {
     @Test
     void writeInFlightAtLeaderDeathHasAnUnknownOutcome() {
         AtomicInteger attempts = new AtomicInteger();
-        intercept(NgsiWriteForwarder.WRITE, handler -> request -> {
+        intercept(LeaderForwarder.AT_MOST_ONCE_TOPIC, handler -> request -> {
             attempts.incrementAndGet();
             handler.apply(request);
             throw new LedgerException.Unavailable("dead", null);
