@@ -173,7 +173,7 @@ class NotificationServiceTest {
         assertThat(sentMessages(again))
                 .map(letter -> letter.notification().id())
                 .containsExactly(again + ".1", again + ".1");
-        assertThat(fixture.publicRecords()).contains("notices-settled").doesNotContain("example.org");
+        assertThat(fixture.publicRecords()).contains("notifications-settled").doesNotContain("example.org");
         assertThat(sentMessages(never)).hasSize(1);
         assertThat(sentMessages(perhaps)).hasSize(1);
         assertThat(newest(unconfirmed).deliveries()).containsEntry("mail", DeliveryStatus.UNCONFIRMED);
