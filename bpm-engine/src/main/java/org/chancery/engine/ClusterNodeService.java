@@ -47,12 +47,12 @@ public interface ClusterNodeService {
 
     /**
      * @param cluster whether the node belongs to a cluster; if not, membership cannot be changed
-     * @param orders newest first, at most fifty
+     * @param proposals newest first, at most fifty
      */
-    record Overview(boolean cluster, List<ClusterMembership.Node> nodes, List<ChangeRequest> orders, Version version) {
+    record Overview(boolean cluster, List<ClusterMembership.Node> nodes, List<ChangeRequest> proposals, Version version) {
         public Overview {
             nodes = List.copyOf(nodes);
-            orders = List.copyOf(orders);
+            proposals = List.copyOf(proposals);
         }
     }
 

@@ -50,7 +50,7 @@ class ClusterNodeServiceTest {
     }
 
     private ChangeRequest singleRequest() {
-        List<ChangeRequest> requests = engine.nodes().overview(AUDITOR).orders();
+        List<ChangeRequest> requests = engine.nodes().overview(AUDITOR).proposals();
         assertThat(requests).hasSize(1);
         return requests.getFirst();
     }
@@ -114,7 +114,7 @@ class ClusterNodeServiceTest {
         assertThat(singleRequest().state()).isEqualTo(State.DECLINED);
         engine.nodes().propose(ADMIN, CHANGES);
         membership.number++;
-        assertThat(engine.nodes().overview(ADMIN).orders())
+        assertThat(engine.nodes().overview(ADMIN).proposals())
                 .extracting(ChangeRequest::state)
                 .containsExactly(State.STALE, State.DECLINED);
     }

@@ -69,7 +69,7 @@ class ClusterReconfigurationIT extends ThreeNodeFixture {
         ClusterNodeService second = at.getLast().engine().nodes();
         await(
                 "the order is there",
-                () -> second.overview(OTHER).orders().stream()
+                () -> second.overview(OTHER).proposals().stream()
                         .anyMatch(order -> order.number().equals(number.get())));
         retryUntilQuorum(() -> second.confirm(OTHER, number.get(), List.of(changes)));
     }

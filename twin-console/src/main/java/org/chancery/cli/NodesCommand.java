@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 final class NodesCommand {
 
     private static final String NODES = "/api/nodes";
-    private static final String ORDERS = NODES + "/orders";
+    private static final String PROPOSALS = NODES + "/proposals";
     private static final String NUMBER_HELP = "The proposal's number.";
     private static final String CHANGE_HELP = "One quoted change: the line printed by `join`, `remove voter-N`,"
             + " `role voter-N engine|standby|log-only` or `upgrade VERSION`. Add and remove together to replace a node.";
@@ -31,7 +31,7 @@ final class NodesCommand {
     @Command(name = "propose", description = "Propose a membership change.")
     void propose(@Parameters(paramLabel = "CHANGE", arity = "1..*", description = CHANGE_HELP) List<String> changes)
             throws InterruptedException {
-        JsonNode response = client.post(ORDERS, Map.of("changes", changes));
+        JsonNode response = client.post(PROPOSALS, Map.of("changes", changes));
         terminal.print("proposal.proposed", response.path("number").asString());
     }
 
@@ -39,21 +39,21 @@ final class NodesCommand {
     void confirm(@Parameters(paramLabel = "NUMBER", description = NUMBER_HELP) String number)
             throws InterruptedException {
         List<String> changes = client.get(NODES)
-                .path("orders")
+                .path("proposals")
                 .valueStream()
-                .filter(order -> order.path("number").asString().equals(number))
+                .filter(proposal -> proposal.path("number").asString().equals(number))
                 .findFirst()
                 .map(NodesCommand::lines)
                 .orElseThrow(() -> terminal.failure("proposal.unknown", number));
         changes.forEach(terminal.out()::println);
-        client.post(ORDERS + "/" + number + "/confirm", Map.of("changes", changes));
+        client.post(PROPOSALS + "/" + number + "/confirm", Map.of("changes", changes));
         terminal.print("proposal.confirmed", number);
     }
 
     @Command(name = "decline", description = "Decline or withdraw a proposal.")
     void decline(@Parameters(paramLabel = "NUMBER", description = NUMBER_HELP) String number)
             throws InterruptedException {
-        client.post(ORDERS + "/" + number + "/decline", Map.of());
+        client.post(PROPOSALS + "/" + number + "/decline", Map.of());
         terminal.print("proposal.declined", number);
     }
 
@@ -80,18 +80,18 @@ final class NodesCommand {
                 "nodes.version",
                 version.path("inForce").asInt(),
                 version.path("newest").asInt());
-        for (JsonNode order : overview.path("orders")) {
+        for (JsonNode proposal : overview.path("proposals")) {
             terminal.out().println();
             terminal.print(
                     "proposal.summary",
-                    order.path("number").asString(),
-                    terminal.message("proposal.state." + order.path("state").asString()),
-                    order.path("proposed").path("node").asString());
-            lines(order).forEach(line -> terminal.out().println("  " + line));
+                    proposal.path("number").asString(),
+                    terminal.message("proposal.state." + proposal.path("state").asString()),
+                    proposal.path("proposed").path("node").asString());
+            lines(proposal).forEach(line -> terminal.out().println("  " + line));
         }
     }
 
-    private static List<String> lines(JsonNode order) {
-        return order.path("changes").valueStream().map(JsonNode::asString).toList();
+    private static List<String> lines(JsonNode proposal) {
+        return proposal.path("changes").valueStream().map(JsonNode::asString).toList();
     }
 }

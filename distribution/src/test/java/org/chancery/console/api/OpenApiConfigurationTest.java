@@ -65,7 +65,7 @@ class OpenApiConfigurationTest {
 
     @Test
     void everyOperationSaysWhatItDoes() {
-        assertThat(document.path("paths").propertyNames()).contains("/api/cases/{number}", "/api/nodes/orders");
+        assertThat(document.path("paths").propertyNames()).contains("/api/cases/{number}", "/api/nodes/proposals");
         document.path("paths")
                 .forEachEntry((path, item) -> item.forEachEntry((method, operation) -> {
                     if (!method.equals("parameters")) {

@@ -41,20 +41,20 @@ class ClusterNodeController {
     }
 
     @Operation(summary = "Proposes a membership change")
-    @PostMapping("/orders")
+    @PostMapping("/proposals")
     Map<String, String> propose(@RequestBody Changes proposed) {
         return Map.of("number", engine.nodes().propose(CurrentUser.actor(), proposed.changes()));
     }
 
     @Operation(summary = "Confirms a membership change as the second administrator")
-    @PostMapping("/orders/{number}/confirm")
+    @PostMapping("/proposals/{number}/confirm")
     Map<String, String> confirm(@PathVariable String number, @RequestBody Changes reviewed) {
         engine.nodes().confirm(CurrentUser.actor(), number, reviewed.changes());
         return Map.of("number", number);
     }
 
     @Operation(summary = "Declines a membership change")
-    @PostMapping("/orders/{number}/decline")
+    @PostMapping("/proposals/{number}/decline")
     Map<String, String> decline(@PathVariable String number) {
         engine.nodes().decline(CurrentUser.actor(), number);
         return Map.of("number", number);

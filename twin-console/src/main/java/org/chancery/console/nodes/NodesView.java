@@ -78,12 +78,12 @@ public class NodesView extends AbstractConsoleView {
         ClusterNodeService.Overview current = engine.nodes().overview(CurrentUser.actor());
         table.removeAll();
         table.add(nodeTable(current.nodes()), versionInfo(current.version()));
-        if (current.orders().isEmpty()) {
+        if (current.proposals().isEmpty()) {
             changes.removeAll();
             changes.add(Widgets.emptyState(t("nodes.orders.none")));
             return;
         }
-        showChanges(current.orders());
+        showChanges(current.proposals());
     }
 
     private Paragraph versionInfo(ClusterNodeService.Version version) {
