@@ -65,7 +65,7 @@ class BacktestIT {
         Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
         DraftService drafts = console.bean(Engine.class).service(DraftService.class);
         ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(
-                drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01"), 1);
+                drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "Reform"), 1);
         String changed = drafts.files(analyst, first)
                 .texts()
                 .get("est.bpmn")

@@ -83,7 +83,7 @@ class ReleaseApprovalIT {
         DraftService drafts = console.bean(Engine.class).service(DraftService.class);
         Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
         ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(
-                drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01-2026"), 1);
+                drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "Reform 2026"), 1);
         ModelFiles files = drafts.files(analyst, first);
         Map<String, String> renamed = new HashMap<>(files.texts());
         renamed.keySet().removeIf(name -> !name.endsWith(".bpmn") && !name.endsWith(".properties"));

@@ -85,7 +85,7 @@ final class SampleDataFixture {
         DraftService drafts = engine.service(DraftService.class);
         Actor analyst = actor("analyst");
         String id = RETRY.call(
-                () -> drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 2), "P01-2027"));
+                () -> drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 2), "Reform 2027"));
         ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(id, 1);
         ModelFiles files = drafts.files(analyst, first);
         String table = "est-invoice-quota.dmn";

@@ -23,7 +23,7 @@ abstract class WorkbenchChecksTests extends WorkbenchIT.SharedApplication {
         Engine engine = console.bean(Engine.class);
         DraftService drafts = engine.service(DraftService.class);
         Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
-        String id = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01");
+        String id = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "Reform");
         Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);
         page.navigate(DraftTab.CHECKS.url(id));
         page.locator(".checks").waitFor();

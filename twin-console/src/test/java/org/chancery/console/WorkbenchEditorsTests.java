@@ -38,7 +38,7 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
         Engine engine = console.bean(Engine.class);
         drafts = engine.service(DraftService.class);
         analyst = RegistrationCaseFixture.actor(console, "analyst");
-        id = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01");
+        id = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "Reform");
         ModelFiles initial = files();
         Page page = console.openAs("analyst", "zh-CN", ColorScheme.LIGHT, 1280, 800);
         List<String> requests = new ArrayList<>();

@@ -33,7 +33,7 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
     /** Keeps only two bundled scenarios; the full set is tested without a browser. */
     @BeforeEach
     void createDraft() {
-        draft = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01");
+        draft = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "Reform");
         Set<String> others =
                 new HashSet<>(files().filterBySuffix(ModelFiles.SCENARIO).keySet());
         others.removeAll(Set.of("usual.scenario", "bank-rejects.scenario", "barred.scenario"));
