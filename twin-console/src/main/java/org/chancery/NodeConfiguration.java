@@ -1,14 +1,14 @@
 package org.chancery;
 
+import java.util.Locale;
+import org.chancery.ledger.FileErrorMessages;
 import com.vaadin.flow.component.html.H2;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletContextListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -342,7 +342,7 @@ class NodeConfiguration {
         try (var lines = Files.lines(file)) {
             return lines.findFirst().orElse("");
         } catch (IOException | UncheckedIOException e) {
-            throw new PasswordFileException(file, e);
+            throw new PasswordFileException(file, e instanceof UncheckedIOException unchecked ? unchecked.getCause() : e);
         }
     }
 
@@ -354,18 +354,10 @@ class NodeConfiguration {
                     (file.toString().isEmpty()
                                     ? "No database password file is configured"
                                     : "The database password cannot be read from " + file.toAbsolutePath() + " ("
-                                            + reason(cause) + ")")
+                                            + FileErrorMessages.reason(cause, Locale.ENGLISH) + ")")
                             + ". No database was opened; set CHANCERY_DATABASE_PASSWORDFILE to a readable file, or set"
                             + " CHANCERY_DATABASE_PASSWORD, and start again.",
                     cause);
-        }
-
-        private static String reason(Exception cause) {
-            return switch (cause) {
-                case NoSuchFileException none -> "there is no such file";
-                case AccessDeniedException denied -> "this user may not read it";
-                default -> "it is not a text file in UTF-8";
-            };
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.audit;
 
+import org.chancery.ledger.FileErrorMessages;
 import java.io.IOException;
 import java.io.StringReader;
 import java.text.MessageFormat;
@@ -62,7 +63,9 @@ final class VerifierMessages {
     String format(String key, Object... values) {
         Object[] plain = new Object[values.length];
         for (int i = 0; i < values.length; i++) {
-            plain[i] = TextSanitizer.sanitize(values[i].toString());
+            Object value =
+                    values[i] instanceof IOException e ? FileErrorMessages.reason(e, bundle.getLocale()) : values[i];
+            plain[i] = TextSanitizer.sanitize(value.toString());
         }
         return new MessageFormat(bundle.getString(key), Locale.ROOT).format(plain);
     }

@@ -403,7 +403,7 @@ public final class VerifyCommand {
         try (var in = Files.newInputStream(file)) {
             return in.readNBytes(maxBytes + 1);
         } catch (IOException e) {
-            throw new CannotVerifyException("error.read", file, e.getClass().getSimpleName());
+            throw new CannotVerifyException("error.read", file, e);
         }
     }
 }

@@ -1,5 +1,8 @@
 package org.chancery.cli;
 
+import java.io.UncheckedIOException;
+import org.chancery.ledger.FileErrorMessages;
+import java.io.IOException;
 import java.io.Console;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -64,11 +67,20 @@ record CliTerminal(
 
     /** Prints the failure without a stack trace and returns {@link ExitCodes#FAILED}. */
     int fail(Throwable failure) {
+        return fail(describe(failure));
+    }
+
+    static String describe(Throwable failure) {
         if (failure instanceof CommandFailedException) {
-            return fail(failure.getMessage());
+            return failure.getMessage();
         }
         Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
         String text = cause == failure ? failure.toString() : failure.getMessage() + " (" + cause + ")";
-        return fail(StartupDiagnostics.describe(failure).orElse(text.replaceAll("\\s*\\R\\s*", " ")));
+        if (failure instanceof UncheckedIOException && cause.toString().equals(failure.getMessage())) {
+            text = cause.toString();
+        }
+        text = StartupDiagnostics.describe(failure).orElse(text.replaceAll("\\s*\\R\\s*", " "));
+        // Many messages quote their cause, including its class name.
+        return cause instanceof IOException ? text.replace(cause.toString(), FileErrorMessages.describe(cause)) : text;
     }
 }

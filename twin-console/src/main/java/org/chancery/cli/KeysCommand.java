@@ -128,7 +128,8 @@ final class KeysCommand {
             long count = new CalendarSignatures(options.data).countSigners(file);
             terminal.print("keys.done.calendar", file.hash(), count, CalendarSignatures.REQUIRED_SIGNERS);
         } catch (InvalidCalendarException | UncheckedIOException e) {
-            throw terminal.failure("keys.no-calendar", e.getMessage());
+            throw terminal.failure(
+                    "keys.no-calendar", e instanceof UncheckedIOException ? CliTerminal.describe(e) : e.getMessage());
         }
     }
 

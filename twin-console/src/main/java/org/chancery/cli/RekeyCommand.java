@@ -60,9 +60,9 @@ final class RekeyCommand implements Callable<Integer> {
                     .forEach(voter -> terminal.err().println(terminal.message("rekey.interrupted.replaced", voter)));
             return reportIncomplete(incomplete.getMessage());
         } catch (IOException | RuntimeException failure) {
-            return StartupDiagnostics.describe(failure)
-                    .map(terminal::fail)
-                    .orElseGet(() -> reportIncomplete(failure.toString()));
+            return StartupDiagnostics.describe(failure).isPresent()
+                    ? terminal.fail(failure)
+                    : reportIncomplete(CliTerminal.describe(failure));
         }
     }
 

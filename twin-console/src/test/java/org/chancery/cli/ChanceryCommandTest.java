@@ -1,5 +1,9 @@
 package org.chancery.cli;
 
+import java.io.UncheckedIOException;
+import org.chancery.ledger.LedgerException;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -64,6 +68,43 @@ class ChanceryCommandTest {
         assertThat(run.text()).contains(message).hasLineCount(1);
         assertThat(run.exit()).isEqualTo(ExitCodes.FAILED);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "verify missing, missing cannot be read: there is no such file",
+        "verify src, src cannot be read",
+        "verify pom.xml --key-file missing, missing cannot be read: there is no such file",
+        "keys calendar missing --officer name=key, there is no such file"
+    })
+    void unreadableFileIsReportedInOnePlainLine(String arguments, String message) {
+        CommandRun run = CommandRun.of(arguments.split(" "));
+
+        assertThat(run.text()).contains(message).doesNotContain("Exception").hasLineCount(1);
+        assertThat(run.exit()).isEqualTo(ExitCodes.FAILED);
+    }
+
+    @Test
+    void missingFileIsReportedInChinese() {
+        CommandRun run = CommandRun.capture(
+                out -> CommandRun.cli(Locale.SIMPLIFIED_CHINESE, out, out).execute("verify", "missing"));
+
+        assertThat(run.text().strip()).isEqualTo("无法读取 missing：文件不存在");
+    }
+
+    @Test
+    void fileErrorOfAnyCommandHasNoClassName() {
+        IOException denied = new AccessDeniedException("key");
+        Runnable unhandled = () -> {
+            throw new UncheckedIOException(denied);
+        };
+        Runnable quoted = () -> {
+            throw new LedgerException.Unavailable("Cannot start: " + denied, denied);
+        };
+
+        assertThat(runWith(unhandled, "bug").text().strip()).isEqualTo("chancery: key: permission denied");
+        assertThat(runWith(quoted, "bug").text().strip()).isEqualTo("chancery: Cannot start: key: permission denied");
+    }
+
 
     @Test
     void unexpectedFailureIsNoVerdictAndShowsItsStackTraceOnlyOnRequest() {

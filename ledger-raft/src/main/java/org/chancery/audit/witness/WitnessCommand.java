@@ -231,7 +231,7 @@ public final class WitnessCommand implements Callable<Integer> {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            throw new StartupException("error.read", file, e.getClass().getSimpleName());
+            throw new StartupException("error.read", file, e);
         }
     }
 }

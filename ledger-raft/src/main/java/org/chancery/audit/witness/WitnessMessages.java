@@ -1,5 +1,7 @@
 package org.chancery.audit.witness;
 
+import org.chancery.ledger.FileErrorMessages;
+import java.io.IOException;
 import java.text.MessageFormat;
 import java.util.Locale;
 import java.util.ResourceBundle;
@@ -23,7 +25,9 @@ final class WitnessMessages {
     String format(String key, Object... values) {
         Object[] plain = new Object[values.length];
         for (int i = 0; i < values.length; i++) {
-            plain[i] = values[i].toString().replaceAll("[\\p{Cntrl}\\p{Cf}]", " ");
+            Object value =
+                    values[i] instanceof IOException e ? FileErrorMessages.reason(e, bundle.getLocale()) : values[i];
+            plain[i] = value.toString().replaceAll("[\\p{Cntrl}\\p{Cf}]", " ");
         }
         return new MessageFormat(bundle.getString(key), Locale.ROOT).format(plain);
     }

@@ -1,5 +1,6 @@
 package org.chancery.ledger.log;
 
+import org.chancery.ledger.FileErrorMessages;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -87,7 +88,7 @@ public final class FileSigningKey implements NoteSigner {
             return new FileSigningKey(provider, store, role, password, name);
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
             throw new LedgerException.Unavailable(
-                    "The " + role + " key in " + file + " cannot be used: " + e.getMessage(), e);
+                    "The " + role + " key in " + file + " cannot be used: " + FileErrorMessages.describe(e), e);
         }
     }
 

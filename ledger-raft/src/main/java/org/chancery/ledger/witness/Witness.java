@@ -1,5 +1,6 @@
 package org.chancery.ledger.witness;
 
+import org.chancery.ledger.FileErrorMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +90,7 @@ public final class Witness implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new LedgerException.Unavailable(
-                    "The witness in " + directory + " does not start: " + e.getMessage(), e);
+                    "The witness in " + directory + " does not start: " + FileErrorMessages.describe(e), e);
         }
     }
 

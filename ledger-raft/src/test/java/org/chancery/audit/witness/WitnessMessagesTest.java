@@ -1,5 +1,6 @@
 package org.chancery.audit.witness;
 
+import java.nio.file.NoSuchFileException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -25,6 +26,13 @@ class WitnessMessagesTest {
         assertThat(bundle("words_zh.properties").stringPropertyNames())
                 .isEqualTo(bundle("words.properties").stringPropertyNames());
     }
+
+    @Test
+    void missingFileIsDescribedInPlainWords() {
+        assertThat(new WitnessMessages(Locale.ENGLISH).format("error.read", "keys", new NoSuchFileException("keys")))
+                .isEqualTo("keys cannot be read: there is no such file");
+    }
+
 
     @Test
     void everyPollResultAndReasonHasAMessage() {

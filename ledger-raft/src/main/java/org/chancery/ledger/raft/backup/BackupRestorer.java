@@ -1,5 +1,7 @@
 package org.chancery.ledger.raft.backup;
 
+import java.util.Locale;
+import org.chancery.ledger.FileErrorMessages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -139,7 +141,9 @@ final class BackupRestorer {
             CheckpointNote newer = CheckpointNote.parse(Files.readString(file));
             requireSigned(newer, file.toString());
             return newer;
-        } catch (IOException | MalformedTextException e) {
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        } catch (MalformedTextException e) {
             throw new LedgerException.Unavailable("Nothing was restored: " + file + " is not a log checkpoint", e);
         }
     }
@@ -157,11 +161,19 @@ final class BackupRestorer {
             }
             throw new LedgerException.Unavailable("Nothing was restored: the subject keys in " + file
                     + " are older than the backup and could bring back erased data");
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        } catch (IllegalArgumentException e) {
             throw new LedgerException.Unavailable(
                     "Nothing was restored: " + file + " is not a subject key backup file", e);
         }
     }
+
+    private static LedgerException unreadable(Path file, IOException cause) {
+        String reason = FileErrorMessages.reason(cause, Locale.ENGLISH);
+        return new LedgerException.Unavailable("Nothing was restored: " + file + " cannot be read: " + reason, cause);
+    }
+
 
     /** @return the number of entries the log had beyond the backup, if known */
     private OptionalLong build(Path data, Optional<SubjectKeyTable> subjectKeys, Optional<CheckpointNote> newer) {

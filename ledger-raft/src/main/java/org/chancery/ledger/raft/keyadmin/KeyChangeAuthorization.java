@@ -1,5 +1,6 @@
 package org.chancery.ledger.raft.keyadmin;
 
+import org.chancery.ledger.FileErrorMessages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -121,7 +122,7 @@ final class KeyChangeAuthorization {
                         .toList();
             }
         } catch (IOException e) {
-            throw rejection(file + " cannot be read: " + e.getMessage());
+            throw rejection(file + " cannot be read: " + FileErrorMessages.describe(e));
         } catch (MalformedTextException e) {
             throw rejection(file + " cannot be read: its line " + e.line()
                     + " is not an officer's verifier key or is a duplicate, or the file lists no officer");
