@@ -6,13 +6,13 @@ export class CertificationPolicyField {
   /** @param {() => void} changed called when the user changes the policy */
   constructor(say, changed) {
     this.from = 'address';
-    this.text = make('textarea', { id: 'sealing-policy', rows: 4, spellcheck: false });
+    this.text = make('textarea', { id: 'certification-policy', rows: 4, spellcheck: false });
     this.text.addEventListener('change', () => {
       this.from = 'typed';
       changed();
     });
     this.nodes = [
-      make('label', { htmlFor: 'sealing-policy', textContent: say('seal.label') }),
+      make('label', { htmlFor: 'certification-policy', textContent: say('seal.label') }),
       this.text,
       make('p', { className: 'hint', textContent: say('seal.hint') }),
     ];

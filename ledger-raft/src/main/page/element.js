@@ -33,7 +33,7 @@ export class ChanceryVerify extends HTMLElement {
     this.run = 0;
     this.taking = 0;
     this.replaceChildren(this.keyBox(), this.dropBox(), this.answer);
-    this.ready = Promise.all([this.fetchKeys(), fetched('sealing.policy').then((text) => this.seal.offer(text))]);
+    this.ready = Promise.all([this.fetchKeys(), fetched('certification.policy').then((text) => this.seal.offer(text))]);
     this.lookUp();
   }
 

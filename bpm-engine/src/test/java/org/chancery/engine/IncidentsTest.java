@@ -148,7 +148,7 @@ class IncidentsTest {
                 .extracting(Batch::done, Batch::failed)
                 .containsExactly(2L, 1L);
         fixture.operations().submitBatch(OPERATOR, id, preview, Reason.FAULT_MENDED);
-        assertThat(countRecords("batch-ordered")).isOne();
+        assertThat(countRecords("batch-requested")).isOne();
         assertThat(fixture.runJobs()).isEqualTo(3);
         assertThat(fixture.operations().failures(OPERATOR, id))
                 .containsExactlyInAnyOrder(

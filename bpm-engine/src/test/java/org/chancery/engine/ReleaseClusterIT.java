@@ -57,7 +57,7 @@ class ReleaseClusterIT extends ThreeNodeFixture {
 
         assertThat(one.executionState(one.submit("65")).version()).isEqualTo(2);
         await("the open case is migrated", () -> other.executionState(open).version() == 2);
-        assertThat(other.findRecords("enactment-in-force", id)).hasSize(1);
+        assertThat(other.findRecords("release-in-force", id)).hasSize(1);
         assertThat(other.releases().deniedAttempts(AUDITOR)).hasSize(1);
     }
 }

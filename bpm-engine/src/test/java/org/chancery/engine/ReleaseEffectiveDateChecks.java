@@ -62,11 +62,11 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
                 .drafts()
                 .files(ANALYST, releaseDriver.lastRevision(draft))
                 .hash();
-        assertThat(releaseDriver.findRecords("enactment-proposed", id))
+        assertThat(releaseDriver.findRecords("release-proposed", id))
                 .singleElement()
                 .asString()
                 .contains(REASON, files, monday.toString(), "\"actor\"");
-        assertThat(releaseDriver.findRecords("enactment-in-force", id))
+        assertThat(releaseDriver.findRecords("release-in-force", id))
                 .singleElement()
                 .asString()
                 .contains(files, "\"deployed\"", "\"actor\"");
@@ -128,7 +128,7 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
         assertThat(after.files()).containsValue(ModelFiles.hash("title=New"));
         assertThat(releaseDriver
                         .findRecords(
-                                "enactment-in-force",
+                                "release-in-force",
                                 releaseDriver.latestRelease(draft).id())
                         .getFirst())
                 .contains(after.files().values());
@@ -218,7 +218,7 @@ abstract class ReleaseEffectiveDateChecks extends AbstractReleaseChecks {
 
         assertThat(Stream.of(releaseDriver.submit(WEST), releaseDriver.submit(WEST)))
                 .allMatch(number -> releaseDriver.executionState(number).version() == 1);
-        assertThat(releaseDriver.findRecords("enactment-failed", id))
+        assertThat(releaseDriver.findRecords("release-failed", id))
                 .singleElement()
                 .asString()
                 .contains("release.other-service");

@@ -126,7 +126,7 @@ abstract class ReleaseProposalChecks extends AbstractReleaseChecks {
         String id = releases.propose(ANALYST, IMMEDIATELY, attached);
 
         assertThat(releaseDriver.latestRelease(draft).evidence()).isEqualTo(attached);
-        assertThat(releaseDriver.findRecords("enactment-proposed", id).getFirst())
+        assertThat(releaseDriver.findRecords("release-proposed", id).getFirst())
                 .contains(
                         "\"COSMETIC\":1",
                         "\"cases\":1000",

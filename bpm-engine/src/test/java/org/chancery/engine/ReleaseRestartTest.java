@@ -83,7 +83,7 @@ class ReleaseRestartTest {
         start(bundledFiles("Third"));
 
         assertThat(releaseDriver.version()).isEqualTo(3);
-        assertThat(releaseDriver.findRecords("enactment-in-force", id)).hasSize(1);
+        assertThat(releaseDriver.findRecords("release-in-force", id)).hasSize(1);
         assertThat(releaseDriver.releases().skippedBundles(ANALYST))
                 .containsExactly(new ReleaseService.BundledService("permit", bundledFiles("Third")));
         assertThat(releaseDriver.releases().deniedAttempts(AUDITOR))
@@ -112,7 +112,7 @@ class ReleaseRestartTest {
 
         assertThat(releaseDriver.executionState(releaseDriver.submit("65")).version())
                 .isEqualTo(1);
-        assertThat(releaseDriver.findRecords("enactment-in-force", id)).isEmpty();
+        assertThat(releaseDriver.findRecords("release-in-force", id)).isEmpty();
         assertThat(releaseDriver.latestRelease(draft).state()).isEqualTo(State.FAILED);
     }
 
@@ -133,7 +133,7 @@ class ReleaseRestartTest {
         LicenceNodeFixture.awaitCondition(
                 "a round has seen both",
                 () -> !releaseDriver
-                        .findRecords("enactment-rule-applied", later)
+                        .findRecords("release-rule-applied", later)
                         .isEmpty());
         LicenceNodeFixture.await(releaseDriver.engine(), EngineAvailability.OPEN);
 

@@ -127,7 +127,7 @@ class UpgradeTest {
         assertThat(records("schema"))
                 .singleElement()
                 .asString()
-                .contains("nodes-ordered", "schema-changed", "\"to\":" + NextVersionClassLoader.VERSION);
+                .contains("nodes-confirmed", "schema-changed", "\"to\":" + NextVersionClassLoader.VERSION);
         assertThatThrownBy(() -> leader.propose(UPGRADE)).hasMessageContaining("nodes.version-active");
         awaitCondition("the new model is deployed", () -> records("deployment").size() == 2);
     }

@@ -41,7 +41,7 @@ import org.chancery.ledger.verify.WitnessPolicy;
  * Several files are cross-checked, since a later record can supersede a case's status. By default it trusts the keys in
  * {@code ./data/log.vkey}: one per line, ignoring empty lines and lines starting with {@code #}.
  *
- * <p>Certificates are verified against a certification policy, by default {@code ./data/sealing.policy};
+ * <p>Certificates are verified against a certification policy, by default {@code ./data/certification.policy};
  * {@code --model} gives a BPMN file for element names. Conformance statements are handled by
  * {@link VerifyStatementCommand}.
  *
@@ -50,7 +50,7 @@ import org.chancery.ledger.verify.WitnessPolicy;
 public final class VerifyCommand {
 
     /** The location of a node's certification policy. */
-    static final Path DEFAULT_POLICY = Path.of("data", "sealing.policy");
+    static final Path DEFAULT_POLICY = Path.of("data", "certification.policy");
 
     private static final Path DEFAULT_KEYS = Path.of("data", "log.vkey");
     /** The office's time zone, as in the console; used unless the page or the user specifies another. */

@@ -26,7 +26,7 @@ import org.chancery.ledger.verify.VerifierKey;
 /**
  * {@code verify STATEMENT [--findings LIST] [--entry N] [--key VKEY | --key-file FILE] [--model FILE]}: verifies a
  * witness's conformance statement offline. {@code --model} gives a BPMN file for element names. By default it trusts
- * the keys in {@code ./data/sealing.policy}; see {@link ConformanceKeyParser}.
+ * the keys in {@code ./data/certification.policy}; see {@link ConformanceKeyParser}.
  *
  * <p>Exit codes: 0 authentic, with no findings (for the zero-based entry N); 1 not authentic, or entry N is not
  * covered; 2 could not be checked; 3 authentic, with deviations or unchecked entries.

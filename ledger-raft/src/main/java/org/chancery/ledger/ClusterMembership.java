@@ -13,7 +13,7 @@ import java.util.Optional;
 public interface ClusterMembership {
 
     /** Transition type of a membership change. */
-    String CHANGE_TYPE = "nodes-ordered";
+    String CHANGE_TYPE = "nodes-confirmed";
 
     /**
      * One node.

@@ -294,11 +294,11 @@ class CaseCertificateVerificationTest {
 
     private String verify(byte[] file, int code) throws Exception {
         Files.write(directory.resolve("case.certificate"), file);
-        Files.writeString(directory.resolve("sealing.policy"), policy.text());
+        Files.writeString(directory.resolve("certification.policy"), policy.text());
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
         int exit = new VerifyCommand(Locale.ENGLISH, print, print)
-                .run(directory, List.of("case.certificate", "--policy", "sealing.policy"));
+                .run(directory, List.of("case.certificate", "--policy", "certification.policy"));
         String output = out.toString(StandardCharsets.UTF_8);
         assertThat(exit).as(output).isEqualTo(code);
         return output;

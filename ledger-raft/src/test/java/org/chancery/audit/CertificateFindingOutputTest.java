@@ -42,7 +42,7 @@ class CertificateFindingOutputTest {
         court = FileSigningKey.open(directory.resolve("court.p12"), "lawfulness", "court.example/lawfulness");
         VerifierKey key = new VerifierKey(court.name(), court.publicKey());
         Files.writeString(
-                directory.resolve("sealing.policy"),
+                directory.resolve("certification.policy"),
                 new CertificationPolicy("log.example/main", Map.of("court", key), 1).text());
         Files.writeString(directory.resolve("model.bpmn"), MODEL);
     }
@@ -72,7 +72,7 @@ class CertificateFindingOutputTest {
     private String verify(Locale locale, String... more) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
-        List<String> arguments = new ArrayList<>(List.of("case.certificate", "--policy", "sealing.policy"));
+        List<String> arguments = new ArrayList<>(List.of("case.certificate", "--policy", "certification.policy"));
         arguments.addAll(List.of(more));
         new VerifyCommand(locale, print, print).run(directory, arguments);
         return out.toString(StandardCharsets.UTF_8);

@@ -32,7 +32,7 @@ class VerifyStatementCommandTest {
         Files.writeString(directory.resolve("lawful"), signer.statement(12, List.of()));
         Files.createDirectory(directory.resolve("data"));
         Files.writeString(
-                directory.resolve("data/sealing.policy"),
+                directory.resolve("data/certification.policy"),
                 "# judges\nlog log.example/main\njudge court "
                         + signer.verifierKey().text() + "\nneeded 1\n");
     }
@@ -137,7 +137,7 @@ class VerifyStatementCommandTest {
         Files.writeString(
                 directory.resolve("keys"), "# mine\n\n" + signer.verifierKey().text() + "\nnonsense\n");
         assertThat(run(Locale.ENGLISH, "lawful", "--key-file", "keys").text).contains("see its line 4");
-        Files.delete(directory.resolve("data/sealing.policy"));
+        Files.delete(directory.resolve("data/certification.policy"));
         assertThat(run(Locale.ENGLISH, "lawful").text).contains("No checker is trusted yet");
         assertThat(run(Locale.ENGLISH, "lawful").code).isEqualTo(2);
     }

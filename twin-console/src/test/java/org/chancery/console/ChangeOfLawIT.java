@@ -154,11 +154,11 @@ class ChangeOfLawIT {
     private void propose(Page page) {
         page.locator("[data-tab=approval]").click();
         assertThat(page.locator("[data-of=scenarios]")).hasAttribute("data-verdict", "GOOD");
-        assertThat(page.locator("#enactment-effective")).hasValue("2026-11-30");
-        page.locator("#enactment-ground").fill("SAT 2026/52 §3");
+        assertThat(page.locator("#release-effective")).hasValue("2026-11-30");
+        page.locator("#release-ground").fill("SAT 2026/52 §3");
         screens.screenshot(page, "story-7-proposal");
-        BrowserRetry.until(page, page.locator("#enactment-propose")::click, page.locator("#enactment-bar"));
-        assertThat(page.locator("#enactment-approve")).hasCount(0);
+        BrowserRetry.until(page, page.locator("#release-propose")::click, page.locator("#release-bar"));
+        assertThat(page.locator("#release-approve")).hasCount(0);
     }
 
     private void approve(Page colleague) {
@@ -167,8 +167,8 @@ class ChangeOfLawIT {
         screens.screenshot(colleague, "story-8-approval");
         BrowserRetry.until(
                 colleague,
-                colleague.locator("#enactment-approve")::click,
-                colleague.locator("#enactment-state[data-state=APPROVED]"));
+                colleague.locator("#release-approve")::click,
+                colleague.locator("#release-state[data-state=APPROVED]"));
     }
 
     private void createClosedCase(int index) {

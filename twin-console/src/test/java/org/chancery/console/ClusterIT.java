@@ -314,7 +314,7 @@ class ClusterIT {
             Page auditor = first.openAs("auditor", "en", ColorScheme.LIGHT, 1280, 800);
             auditor.navigate("nodes");
             assertThat(auditor.locator(".peer-follower")).hasCount(3);
-            screens.check(auditor, "nodes-ordered", "en");
+            screens.check(auditor, "nodes-confirmed", "en");
             assertThat(first.browserErrors).isEmpty();
         }
         try (ConsoleFixture newest = ConsoleFixture.connectTo(cluster.port + 4)) {

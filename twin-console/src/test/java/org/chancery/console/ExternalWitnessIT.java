@@ -112,7 +112,7 @@ class ExternalWitnessIT {
     @Test
     void caseIsCertifiedOnlyOnceTheWitnessFromOutsideHasCertifiedIt() throws Exception {
         await(() -> certification().state() == CaseCertificationService.State.CERTIFIED);
-        Path policy = data.resolve("sealing.policy");
+        Path policy = data.resolve("certification.policy");
         Files.writeString(
                 policy, Files.readString(policy).replace("needed 2", "judge court " + conformanceKey + "\nneeded 3"));
         assertThat(certification().state()).isEqualTo(CaseCertificationService.State.AWAITING);
@@ -226,15 +226,15 @@ class ExternalWitnessIT {
                 "--findings",
                 findings.toString(),
                 "--key-file",
-                data.resolve("sealing.policy").toString());
+                data.resolve("certification.policy").toString());
         assertThat(outcome.output).startsWith("CONFORMANT: all of the first ");
         assertThat(outcome.code).isZero();
-        assertThat(text("judges.vkey").lines()).hasSizeGreaterThanOrEqualTo(2);
-        assertThat(Files.readString(data.resolve("sealing.policy")))
-                .contains(text("judges.vkey").lines().toList());
-        assertThat(text("sealing.policy").lines().toList())
+        assertThat(text("checkers.vkey").lines()).hasSizeGreaterThanOrEqualTo(2);
+        assertThat(Files.readString(data.resolve("certification.policy")))
+                .contains(text("checkers.vkey").lines().toList());
+        assertThat(text("certification.policy").lines().toList())
                 .as("whose certificates count, without the operator's remarks")
-                .isEqualTo(Files.readAllLines(data.resolve("sealing.policy")).stream()
+                .isEqualTo(Files.readAllLines(data.resolve("certification.policy")).stream()
                         .filter(line -> !line.startsWith("#"))
                         .toList());
         assertThat(get("lawfulness/00000000").statusCode()).isEqualTo(404);

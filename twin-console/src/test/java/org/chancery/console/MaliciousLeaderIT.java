@@ -186,7 +186,7 @@ class MaliciousLeaderIT {
         Download download =
                 page.waitForDownload(() -> page.locator(".seal a[download]").click());
         byte[] file = Files.readAllBytes(download.path());
-        CertificationPolicy policy = CertificationPolicy.parse(Files.readString(data.resolve("sealing.policy")));
+        CertificationPolicy policy = CertificationPolicy.parse(Files.readString(data.resolve("certification.policy")));
         List<CaseCertificateNote> notes = CaseCertificateNote.parseFile(file);
         assertThat(notes).hasSize(2);
         assertThat(policy.evaluate(notes.getFirst().caseName(), notes.getFirst().last(), notes)
@@ -248,7 +248,7 @@ class MaliciousLeaderIT {
                 .certificates(auditor, number)
                 .orElseThrow()
                 .getBytes(StandardCharsets.UTF_8);
-        CertificationPolicy policy = CertificationPolicy.parse(Files.readString(data.resolve("sealing.policy")));
+        CertificationPolicy policy = CertificationPolicy.parse(Files.readString(data.resolve("certification.policy")));
         assertThat(new CaseCertificateVerifier(policy).verify(file))
                 .isInstanceOfSatisfying(
                         CaseCertificateVerifier.Outcome.Genuine.class,

@@ -102,36 +102,36 @@ class ReleaseApprovalIT {
         Page analyst = console.openAs("analyst");
         analyst.navigate(address);
         assertThat(analyst.locator("[data-of=scenarios]")).hasAttribute("data-verdict", "GOOD");
-        assertThat(analyst.locator("#enactment-effective")).hasValue("2026-11-30");
-        analyst.locator("#enactment-rule").selectOption("MIGRATE");
-        assertThat(analyst.locator("#enactment-mapping .blocks")).hasCount(1);
-        analyst.locator("#enactment-propose").click();
-        assertThat(analyst.locator("#enactment-ground")).isFocused();
+        assertThat(analyst.locator("#release-effective")).hasValue("2026-11-30");
+        analyst.locator("#release-rule").selectOption("MIGRATE");
+        assertThat(analyst.locator("#release-mapping .blocks")).hasCount(1);
+        analyst.locator("#release-propose").click();
+        assertThat(analyst.locator("#release-ground")).isFocused();
         screens.check(analyst, "proposal-form", "zh-CN");
-        analyst.locator("#enactment-ground").fill(REASON);
+        analyst.locator("#release-ground").fill(REASON);
         analyst.locator("#map-bankRemedy").selectOption("bankAgain");
-        assertThat(analyst.locator("#enactment-mapping .blocks")).hasCount(0);
-        analyst.locator("#enactment-propose").click();
-        assertThat(analyst.locator("#enactment-bar")).containsText("不能批准");
-        assertThat(analyst.locator("#enactment-approve")).hasCount(0);
+        assertThat(analyst.locator("#release-mapping .blocks")).hasCount(0);
+        analyst.locator("#release-propose").click();
+        assertThat(analyst.locator("#release-bar")).containsText("不能批准");
+        assertThat(analyst.locator("#release-approve")).hasCount(0);
 
         Page colleague = console.openAs("analyst2", "en", ColorScheme.LIGHT, 1280, 800);
         colleague.navigate("workbench");
         colleague.locator("#pending-proposals a").click();
-        assertThat(colleague.locator("#enactment-approve")).hasText("Approve for Monday 30 November 2026");
+        assertThat(colleague.locator("#release-approve")).hasText("Approve for Monday 30 November 2026");
         assertThat(colleague.locator("[data-of=backtest]")).containsText("No backtest");
-        colleague.locator("#enactment-second-look").click();
+        colleague.locator("#release-second-look").click();
         assertThat(colleague.locator(".scenario-summary .scenario-state")).hasAttribute("data-state", "passed");
         assertThat(colleague.locator(".checks")).not().hasAttribute("data-found", "errors");
         screens.check(colleague, "approval", "en");
-        colleague.locator("#enactment-approve").click();
-        assertThat(analyst.locator("#enactment-state")).hasAttribute("data-state", "APPROVED");
+        colleague.locator("#release-approve").click();
+        assertThat(analyst.locator("#release-state")).hasAttribute("data-state", "APPROVED");
         console.closePages();
 
         CLOCK.set(MONDAY_IN_SHANGHAI);
         Page auditor = console.openAs("auditor");
         auditor.navigate(address);
-        assertThat(auditor.locator("#enactment-progress")).containsText("已迁移 1 件");
+        assertThat(auditor.locator("#release-progress")).containsText("已迁移 1 件");
         screens.check(auditor, "enacted", "zh-CN");
         assertThat(console.browserErrors).isEmpty();
 
@@ -164,29 +164,29 @@ class ReleaseApprovalIT {
         Page colleague = console.openAs("analyst2", "en", ColorScheme.LIGHT, 1280, 800);
         colleague.navigate(DraftTab.APPROVAL.url(first.draft()));
 
-        analyst.locator("#enactment-ground").fill(REASON);
+        analyst.locator("#release-ground").fill(REASON);
         press(analyst, "propose", "PROPOSED");
         press(analyst, "withdraw", "WITHDRAWN");
 
         press(analyst, "propose", "PROPOSED");
         colleague.reload();
-        colleague.locator("#enactment-return").click();
-        assertThat(colleague.locator("#enactment-reason")).isFocused();
-        colleague.locator("#enactment-reason").fill("The council has not decided yet");
+        colleague.locator("#release-return").click();
+        assertThat(colleague.locator("#release-reason")).isFocused();
+        colleague.locator("#release-reason").fill("The council has not decided yet");
         press(colleague, "return", "RETURNED");
-        assertThat(analyst.locator("#enactment-state")).containsText("The council has not decided yet");
+        assertThat(analyst.locator("#release-state")).containsText("The council has not decided yet");
 
         press(analyst, "propose", "PROPOSED");
         press(colleague, "approve", "APPROVED");
-        colleague.locator("#enactment-reason").fill("The council has put it off");
+        colleague.locator("#release-reason").fill("The council has put it off");
         press(colleague, "revoke", "REVOKED");
         assertThat(drafts.get(author, first.draft()).state()).isEqualTo(DraftService.State.OPEN);
         assertThat(console.browserErrors).isEmpty();
     }
 
     private static void press(Page page, String action, String state) {
-        page.locator("#enactment-" + action).click();
-        assertThat(page.locator("#enactment-state")).hasAttribute("data-state", state);
+        page.locator("#release-" + action).click();
+        assertThat(page.locator("#release-state")).hasAttribute("data-state", state);
     }
 
     private static JsonNode fetchEffectiveVersion(String day) throws Exception {

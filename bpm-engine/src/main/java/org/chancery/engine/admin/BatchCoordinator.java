@@ -92,7 +92,7 @@ record BatchCoordinator(String shard, RunningCaseOperations cases, DeploymentRes
     }
 
     static BusinessTransition createdTransition(String id, Request request, String service, int items, Instant at) {
-        return new BusinessTransition("batch-ordered", at)
+        return new BusinessTransition("batch-requested", at)
                 .with("batch", id)
                 .with("act", request.act().name())
                 .with("service", service)

@@ -52,7 +52,7 @@ record OperationContext(
 
     /** Adds the transition, with role and reason, to the current transaction's record. */
     void record(Connection connection, BusinessTransition action) {
-        approval.ifPresent(release -> action.with("enactment", release.releaseId())
+        approval.ifPresent(release -> action.with("release", release.releaseId())
                 .withPerson("proposer", release.proposer())
                 .withPerson("approver", release.approver()));
         CaseEventRecorder.annotate(

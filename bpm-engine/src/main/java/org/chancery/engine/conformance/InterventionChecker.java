@@ -76,7 +76,7 @@ final class InterventionChecker {
     private static boolean hasReleaseApproval(RecordStep step) {
         String proposer = step.text("proposer");
         String approver = step.text("approver");
-        return !step.text("enactment").isEmpty()
+        return !step.text("release").isEmpty()
                 && !proposer.isEmpty()
                 && !proposer.equals(approver)
                 && step.actor().filter(actor -> actor.key().equals(approver)).isPresent();

@@ -18,13 +18,13 @@ final class MembershipChangeChecker {
 
     private static final String PROPOSED = "nodes-proposed";
     private static final String DECLINED = "nodes-declined";
-    private static final String ORDERED = "nodes-ordered";
+    private static final String CONFIRMED = "nodes-confirmed";
 
     /** The undecided proposals, by signature. */
     private final Map<String, String> proposed = new HashMap<>();
 
     static boolean accepts(RecordStep step) {
-        return Set.of(PROPOSED, DECLINED, ORDERED).contains(step.type());
+        return Set.of(PROPOSED, DECLINED, CONFIRMED).contains(step.type());
     }
 
     Optional<CheckerFinding> apply(RecordStep step) {

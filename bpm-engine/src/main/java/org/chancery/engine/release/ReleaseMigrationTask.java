@@ -76,8 +76,8 @@ public record ReleaseMigrationTask(
         new RegisterRepository(connection).putIfAbsent(SUBMITTED_REGISTER, release.id(), "ordered");
         CaseEventRecorder.annotate(
                 connection,
-                new BusinessTransition("enactment-rule-applied", clock.instant())
-                        .with("enactment", release.id())
+                new BusinessTransition("release-rule-applied", clock.instant())
+                        .with("release", release.id())
                         .with("service", release.service()));
         return false;
     }

@@ -47,7 +47,7 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     record StoredRelease(Release release, Optional<Instant> due, Optional<Instant> migration) {}
 
     StoredRelease get(String id) {
-        return query("ID_ = ?", id).stream().findFirst().orElseThrow(() -> new NotFound("enactment", id));
+        return query("ID_ = ?", id).stream().findFirst().orElseThrow(() -> new NotFound("release", id));
     }
 
     List<StoredRelease> findByDraft(String draft) {

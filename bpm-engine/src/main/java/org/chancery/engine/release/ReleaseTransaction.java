@@ -61,7 +61,7 @@ record ReleaseTransaction(Connection connection, Ledger ledger, Actor actor, Ins
     void recordStep(String release, String service, State state, String reason, Map<String, ?> extraMembers) {
         repository().insertStep(release, state, actor, now, reason, recordId);
         BusinessTransition transition = new BusinessTransition(transitionType(state), now)
-                .with("enactment", release)
+                .with("release", release)
                 .with("service", service)
                 .with("role", role(actor).name())
                 .with("reason", reason.isEmpty() ? null : reason);
@@ -77,8 +77,8 @@ record ReleaseTransaction(Connection connection, Ledger ledger, Actor actor, Ins
         new DraftRepository(connection).setState(release.draft(), state, now);
     }
 
-    /** Returns the transition type for a state, e.g. {@code enactment-in-force}. */
+    /** Returns the transition type for a state, e.g. {@code release-in-force}. */
     static String transitionType(State state) {
-        return "enactment-" + state.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return "release-" + state.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

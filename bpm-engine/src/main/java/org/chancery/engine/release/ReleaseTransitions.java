@@ -94,6 +94,6 @@ final class ReleaseTransitions {
         return release.step(state).flatMap(Step::leaf).stream()
                 .flatMap(leaf -> new ParsedRecord(ledger.leaf(leaf)).publicTransitions())
                 .filter(members -> members.type().equals(ReleaseTransaction.transitionType(state))
-                        && members.text("enactment").equals(release.id()));
+                        && members.text("release").equals(release.id()));
     }
 }

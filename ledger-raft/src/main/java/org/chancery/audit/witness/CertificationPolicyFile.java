@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certification policy in {@code data/sealing.policy}. If it is missing when the local witnesses start checking, it
+ * The certification policy in {@code data/certification.policy}. If it is missing when the local witnesses start checking, it
  * is created to require all of them; an existing file is never overwritten. It is reloaded on every use, so changes
  * apply immediately. An unreadable file certifies nothing.
  */

@@ -26,7 +26,7 @@ public final class ConformanceWitnessExtension implements WitnessExtension {
 
     @Override
     public String policyFile() {
-        return "sealing.policy";
+        return "certification.policy";
     }
 
     @Override

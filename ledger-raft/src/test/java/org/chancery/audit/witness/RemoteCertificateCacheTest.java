@@ -52,7 +52,7 @@ class RemoteCertificateCacheTest {
         court = new CertifyingWitnessFixture(temp.resolve("court"), log);
         server = WitnessServer.start(court.witness, new InetSocketAddress("127.0.0.1", 0));
         Files.writeString(
-                temp.resolve("sealing.policy"),
+                temp.resolve("certification.policy"),
                 "log " + ORIGIN + "\njudge court "
                         + court.witness.attestationKey().text() + "\nneeded 1\n");
     }
@@ -71,7 +71,7 @@ class RemoteCertificateCacheTest {
 
     /** Starts a node without local witnesses. */
     private ConformanceCollector startNode() {
-        Path keys = temp.resolve("sealing.policy");
+        Path keys = temp.resolve("certification.policy");
         HttpWitnessClient remote = remote();
         ConformanceCollector node = new ConformanceCollector(
                 ORIGIN,
@@ -207,7 +207,7 @@ class RemoteCertificateCacheTest {
         try (RemoteConformancePoller poller = new RemoteConformancePoller(
                 ORIGIN,
                 List.of(witness),
-                temp.resolve("sealing.policy"),
+                temp.resolve("certification.policy"),
                 temp.resolve("kept"),
                 Duration.ofMillis(20))) {
             poller.onCosigned(log.store().head(), view());
@@ -261,12 +261,12 @@ class RemoteCertificateCacheTest {
         court.certify(court.statement("c", 0, 0, "followed"));
         try (ConformanceCollector node = startNode()) {
             await(() -> node.certificationStatus("c", 0).isCertified());
-            Path policy = temp.resolve("sealing.policy");
+            Path policy = temp.resolve("certification.policy");
             String before = Files.readString(policy);
             Files.writeString(policy, "log " + ORIGIN + "\nneeded 1\n");
             assertThat(node.certificationStatus("c", 0).isCertified()).isFalse();
             assertThat(node.certificationStatus("c", 0).policyError())
-                    .hasValueSatisfying(reason -> assertThat(reason).contains("sealing.policy cannot be used"));
+                    .hasValueSatisfying(reason -> assertThat(reason).contains("certification.policy cannot be used"));
             Files.writeString(policy, before);
             await(() -> node.certificationStatus("c", 0).isCertified());
         }

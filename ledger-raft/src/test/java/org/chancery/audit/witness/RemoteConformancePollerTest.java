@@ -60,7 +60,7 @@ class RemoteConformancePollerTest {
         court = Witness.open(
                 temp.resolve("court"), "court.example/w", List.of(log.key.verifierKey()), Clock.systemUTC());
         server = WitnessServer.start(court, new InetSocketAddress("127.0.0.1", 0));
-        keys = temp.resolve("sealing.policy");
+        keys = temp.resolve("certification.policy");
         trust(court.attestationKey().text());
         node = startNode(address());
     }
@@ -215,7 +215,7 @@ class RemoteConformancePollerTest {
         Files.delete(keys);
         publishStatement();
         offerCheckpoint();
-        await(() -> reportsFailure("add its conformance key to sealing.policy"));
+        await(() -> reportsFailure("add its conformance key to certification.policy"));
         assertThat(node.conformanceStatements()).isEmpty();
         trust("nonsense");
         await(() -> reportsFailure("see its line 2"));

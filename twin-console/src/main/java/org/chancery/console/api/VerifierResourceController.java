@@ -53,7 +53,7 @@ class VerifierResourceController {
      * Returns the keys with which the listed witnesses sign conformance statements, one per line. Users decide which to
      * trust; each witness also publishes its own key.
      */
-    @GetMapping("/judges.vkey")
+    @GetMapping("/checkers.vkey")
     ResponseEntity<byte[]> conformanceKeys() {
         StringBuilder keys = new StringBuilder();
         ConformanceService.of(engine.ledger().witnesses())
@@ -63,9 +63,9 @@ class VerifierResourceController {
     }
 
     /** Returns the policy on which and how many certificates certify a case, without the operator's comments. */
-    @GetMapping("/sealing.policy")
+    @GetMapping("/certification.policy")
     ResponseEntity<byte[]> certificationPolicy() throws IOException {
-        Path file = keyFile.resolveSibling("sealing.policy");
+        Path file = keyFile.resolveSibling("certification.policy");
         if (!Files.exists(file)) {
             return ResponseEntity.notFound().build();
         }

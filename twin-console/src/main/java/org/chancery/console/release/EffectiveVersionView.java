@@ -59,7 +59,7 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
         this.context = context;
         this.clock = clock;
         this.formatter = new ReleaseFormatter(context, getLocale());
-        addClassNames("wide", "enactment");
+        addClassNames("wide", "release");
         add(new H1(t("in-force.title")), Widgets.lead(t("in-force.lead")), content);
     }
 

@@ -32,7 +32,7 @@ class EvidenceDetailsPanel extends Div {
         this.context = context;
         this.draft = draft;
         loadButton = new ActionButton(
-                "enactment-second-look", getTranslation("enact.second-look"), () -> load(UI.getCurrent()));
+                "release-second-look", getTranslation("enact.second-look"), () -> load(UI.getCurrent()));
         results.getElement().setAttribute("aria-live", "polite");
         add(new Paragraph(loadButton), results);
     }

@@ -10,7 +10,7 @@ import org.chancery.engine.EngineException;
 /** Shows the engine's validation errors next to their fields. */
 record FieldErrorPresenter(WorkbenchContext context, Map<String, LabelledField> fields) {
 
-    private static final String CSS_CLASS = "enactment-problem";
+    private static final String CSS_CLASS = "release-problem";
 
     /** Runs an action. If its input is invalid, shows the errors and focuses the first invalid field. */
     void run(Runnable action) {

@@ -50,7 +50,7 @@ public class ReleaseApprovalView extends AbstractDraftView {
     protected Component createContent(DraftSession draft) {
         currentDraft = draft;
         viewState = load();
-        Div content = Widgets.box("enactment");
+        Div content = Widgets.box("release");
         Optional<Release> newest = viewState.releases().stream().findFirst();
         newest.ifPresent(one -> content.add(statusBanner(one)));
         if (newest.filter(one -> ACTIVE_STATES.contains(one.state())).isPresent()) {
@@ -118,7 +118,7 @@ public class ReleaseApprovalView extends AbstractDraftView {
         if (!last.reason().isEmpty()) {
             banner.add(new Paragraph(formatter.reason(last)));
         }
-        banner.setId("enactment-state");
+        banner.setId("release-state");
         banner.getElement().setAttribute("data-state", release.state().name()).setAttribute("tabindex", "-1");
         return banner;
     }

@@ -26,7 +26,7 @@ class ReleaseEvidenceList extends UnorderedList {
     ReleaseEvidenceList(Evidence evidence, boolean hasPredecessor) {
         this.draft = evidence.revision().draft();
         addClassName("attached");
-        setId("enactment-evidence");
+        setId("release-evidence");
         addChecks(evidence);
         addScenarios(evidence);
         addChanges(evidence);

@@ -50,7 +50,7 @@ class ReleaseMappingTable extends Div {
                 .findFirst()
                 .map(base -> context.models().get(base.definitionId(), getLocale()))
                 .orElse(Map.of());
-        setId("enactment-mapping");
+        setId("release-mapping");
         show();
     }
 

@@ -67,26 +67,26 @@ class ReleaseProposalForm extends Div {
         this.executor = executor;
         LocalDate monday = today.with(TemporalAdjusters.next(DayOfWeek.MONDAY));
         reason = LabelledField.reasonInput(
-                "enactment-ground",
+                "release-ground",
                 getTranslation("enact.ground"),
                 getTranslation("enact.ground.hint"),
                 earlier.map(Terms::ground).orElse(""),
                 typed -> {});
         timing = LabelledField.select(
-                "enactment-timing",
+                "release-timing",
                 getTranslation("enact.effective"),
                 getTranslation("enact.effective.day"),
                 List.of(IMMEDIATELY),
                 now -> getTranslation("enact.effective.now"));
-        effective = dateField("enactment-effective", getTranslation("enact.day"), today, monday);
+        effective = dateField("release-effective", getTranslation("enact.day"), today, monday);
         rule = LabelledField.select(
-                "enactment-rule",
+                "release-rule",
                 getTranslation("enact.rule"),
                 getTranslation("enact.rule.KEEP"),
                 List.of(MigrationPolicy.MIGRATE.name(), MigrationPolicy.CUT_OVER.name()),
                 name -> getTranslation("enact.rule." + name));
-        cutOver = dateField("enactment-cut-over", getTranslation("enact.cut-over"), today, monday.plusWeeks(4));
-        submit = new ActionButton("enactment-propose", getTranslation("enact.propose"), this::propose).primary();
+        cutOver = dateField("release-cut-over", getTranslation("enact.cut-over"), today, monday.plusWeeks(4));
+        submit = new ActionButton("release-propose", getTranslation("enact.propose"), this::propose).primary();
         submit.setEnabled(false);
         timing.onChange(this::updateVisibility);
         rule.onChange(this::updateVisibility);
@@ -95,9 +95,9 @@ class ReleaseProposalForm extends Div {
             terms.add(rule, ruleHint, cutOver);
         }
         Div columns = Widgets.box(
-                "enactment-columns", terms, new Section(new H2(getTranslation("enact.attached.coming")), evidenceArea));
+                "release-columns", terms, new Section(new H2(getTranslation("enact.attached.coming")), evidenceArea));
         Div actions = Widgets.box(
-                "enactment-acts", new Paragraph(submit), Widgets.muted(getTranslation("enact.propose.hint")));
+                "release-acts", new Paragraph(submit), Widgets.muted(getTranslation("enact.propose.hint")));
         add(columns, mapping, actions);
         updateVisibility();
         startCollecting(UI.getCurrent());
@@ -162,7 +162,7 @@ class ReleaseProposalForm extends Div {
             UnorderedList list = new UnorderedList();
             obstacles.forEach(obstacle -> list.add(new ListItem(formatter.obstacle(obstacle))));
             MessageBanner missing = MessageBanner.problem(getTranslation("enact.missing"), "", list);
-            missing.setId("enactment-obstacles");
+            missing.setId("release-obstacles");
             evidenceArea.add(missing);
         }
         evidenceArea.add(new ReleaseEvidenceList(collected, draft.draft().base().isPresent()));

@@ -68,7 +68,7 @@ class ReleaseProposalPanel extends Div {
         if (!release.evidence().scenarios().isEmpty()) {
             evidence.add(scenarios());
         }
-        add(Widgets.box("enactment-columns", terms, evidence));
+        add(Widgets.box("release-columns", terms, evidence));
         if (release.state() == State.PROPOSED
                 && draft.draft().latestRevision().equals(release.evidence().revision())) {
             add(new EvidenceDetailsPanel(context, draft));
@@ -91,7 +91,7 @@ class ReleaseProposalPanel extends Div {
         }
         if (WorkbenchContext.canEdit(draft.actor()) && release.state() != State.IN_FORCE) {
             Section actions = release.state() == State.PROPOSED ? decisionSection() : revocationSection();
-            actions.addClassName("enactment-acts");
+            actions.addClassName("release-acts");
             add(actions);
         }
     }
@@ -145,7 +145,7 @@ class ReleaseProposalPanel extends Div {
                         : finished ? MessageBanner.Kind.DONE : MessageBanner.Kind.NOTE,
                 getTranslation("enact.migrated", progress.done(), progress.total(), progress.failed()),
                 getTranslation("enact.migrated.text"));
-        banner.setId("enactment-progress");
+        banner.setId("release-progress");
         if (draft.actor().hasAnyRole(Actor.Role.AUDITOR, Actor.Role.ADMINISTRATOR)) {
             banner.add(new Paragraph(new Anchor("batches", getTranslation("batches.title"))));
         }
@@ -162,22 +162,22 @@ class ReleaseProposalPanel extends Div {
             String approve = release.terms().effective().isPresent()
                     ? getTranslation("enact.approve", formatter.effectiveDate(release.terms()))
                     : getTranslation("enact.approve.now");
-            NativeButton button = actionButton("enactment-approve", approve, () -> releases.approve(actor, id));
+            NativeButton button = actionButton("release-approve", approve, () -> releases.approve(actor, id));
             button.addClassName("primary");
             actions.add(Widgets.muted(getTranslation("enact.approve.hint")), new Paragraph(button));
         } else {
             Paragraph explanation = new Paragraph(formatter.obstacle(obstacle.get()));
-            explanation.setId("enactment-bar");
+            explanation.setId("release-bar");
             actions.add(explanation);
         }
         if (List.of(release.proposer(), draft.draft().editor()).contains(actor.personId())) {
             actions.add(new Paragraph(actionButton(
-                    "enactment-withdraw", getTranslation("enact.withdraw"), () -> releases.withdraw(actor, id))));
+                    "release-withdraw", getTranslation("enact.withdraw"), () -> releases.withdraw(actor, id))));
         }
         if (obstacle.filter(explanation -> explanation.code().equals("release.same-person"))
                 .isEmpty()) {
             actions.add(actionWithReason(
-                    "enactment-return",
+                    "release-return",
                     getTranslation("enact.return"),
                     reason -> releases.sendBack(actor, id, reason)));
         }
@@ -189,14 +189,14 @@ class ReleaseProposalPanel extends Div {
                 new H2(getTranslation("enact.revocation")),
                 Widgets.muted(getTranslation("enact.revoke.hint")),
                 actionWithReason(
-                        "enactment-revoke",
+                        "release-revoke",
                         getTranslation("enact.revoke"),
                         reason -> context.workbench().releases().revoke(draft.actor(), release.id(), reason)));
     }
 
     private Div actionWithReason(String id, String text, Consumer<String> action) {
         LabelledField reason = LabelledField.reasonInput(
-                "enactment-reason",
+                "release-reason",
                 getTranslation("enact.reason"),
                 getTranslation("enact.reason.hint"),
                 "",

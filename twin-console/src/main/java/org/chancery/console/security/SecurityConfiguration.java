@@ -142,8 +142,8 @@ public class SecurityConfiguration {
                         "/officers.vkey",
                         "/tile/**",
                         "/ledgers/**",
-                        "/judges.vkey",
-                        "/sealing.policy",
+                        "/checkers.vkey",
+                        "/certification.policy",
                         "/lawfulness/*",
                         "/models/{sha256:[A-Za-z0-9_-]{43}}",
                         "/console/**")

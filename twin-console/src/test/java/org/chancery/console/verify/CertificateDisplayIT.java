@@ -99,7 +99,7 @@ class CertificateDisplayIT {
         }
         browser.serve("/log.policy", "text/plain", signers.policy());
         browser.serve("/console/verify-pages.txt", "text/plain", "");
-        browser.serve("/sealing.policy", "text/plain", certificates.policy().text());
+        browser.serve("/certification.policy", "text/plain", certificates.policy().text());
         browser.serve(
                 "/models/" + CaseCertificatesFixture.modelHash(),
                 "application/octet-stream",
@@ -267,12 +267,12 @@ class CertificateDisplayIT {
             assertThat(verify(page, "own.certificate", own.signedByBoth("followed"), policy))
                     .contains("Certified on", "From the certification policy that you chose as a file.");
             page.locator(".key-box summary").click();
-            page.locator("#sealing-policy").fill(certificates.policy().text());
-            page.locator("#sealing-policy").blur();
+            page.locator("#certification-policy").fill(certificates.policy().text());
+            page.locator("#certification-policy").blur();
             page.locator("[data-verdict=problem]").waitFor();
             assertThat(page.locator(".verify-answer").innerText()).contains("Signer unknown");
-            page.locator("#sealing-policy").fill("nothing of the kind");
-            page.locator("#sealing-policy").blur();
+            page.locator("#certification-policy").fill("nothing of the kind");
+            page.locator("#certification-policy").blur();
             page.locator(".verify-answer:has-text('no certification policy')").waitFor();
         }
     }

@@ -35,10 +35,10 @@ class JoinResponsesTest {
     @Test
     void fileHeldByOnlyOneMemberCountsAsADifference() {
         Map<String, byte[]> more = new TreeMap<>(GENUINE);
-        more.put("sealing.policy", new byte[] {1});
+        more.put("certification.policy", new byte[] {1});
         JoinResponses responses = responses(Map.of("voter-1", more, "voter-2", GENUINE));
         assertThat(responses.agreedFiles(2)).isEmpty();
-        assertThat(responses.describeDifferences()).isEqualTo("sealing.policy (voter-1 / voter-2)");
+        assertThat(responses.describeDifferences()).isEqualTo("certification.policy (voter-1 / voter-2)");
     }
 
     @Test

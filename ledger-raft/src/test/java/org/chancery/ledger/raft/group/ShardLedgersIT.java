@@ -60,7 +60,7 @@ class ShardLedgersIT {
             ShardLedgerFixture.awaitWitnessed(east, group.verifierKey(), temp.resolve("data"));
             term = east.leaf(0).term();
             assertThat(east.messaging()).isEmpty();
-            assertThat(temp.resolve("data/sealing.policy")).content().contains("log " + ORIGIN);
+            assertThat(temp.resolve("data/certification.policy")).content().contains("log " + ORIGIN);
 
             group.stop("voter-1"); // persists its latest checkpoints
             assertThat(east.status().head().size()).isOne();
