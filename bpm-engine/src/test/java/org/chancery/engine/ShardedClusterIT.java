@@ -9,6 +9,7 @@ import static org.chancery.engine.ShardedNodeFixture.EAST;
 import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
 import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.ShardedEngine;
@@ -35,8 +36,36 @@ class ShardedClusterIT extends ThreeNodeFixture {
         return (ShardedEngine) nodes.get(node).engine();
     }
 
+    /** Reports where it was executed. */
+    public interface LocationService extends AtMostOnceService {
+        @Command("test.locate")
+        Optional<String> locate();
+    }
+
+    private record LocalLocationService(Engine shard, int node) implements LocationService {
+        @Override
+        public Optional<String> locate() {
+            return Optional.of(shard.ledger().status().origin() + " on " + node);
+        }
+
+        @Override
+        public boolean isWritable() {
+            return shard.availability() == EngineAvailability.OPEN;
+        }
+
+        @Override
+        public boolean shouldForward() {
+            return true;
+        }
+    }
+
+    private void registerLocationService(int node) {
+        engine(node).register(LocationService.class, shard -> new LocalLocationService(shard, node));
+    }
+
     @Test
     void caseIsDecidedCertifiedAndReportedDespiteShardFailover() throws Exception {
+        registerLocationService(2); // before the shard exists
         RelocationServiceFixture.RETRY.addShard(engine(1).shards(), EAST, "31");
         await(
                 "all know of it",
@@ -52,6 +81,11 @@ class ShardedClusterIT extends ThreeNodeFixture {
         LicenceNodeFixture.await(
                 RelocationServiceFixture.RETRY.call(() -> engine(dying).shards().engine(EAST)),
                 EngineAvailability.OPEN);
+        registerLocationService(3); // after it has started
+        Engine east = entryNode.shards().engine(EAST);
+        assertThat(east.service(LocationService.class).locate())
+                .as("an at-most-once command runs on its shard's leader")
+                .contains(east.ledger().status().origin() + " on 2");
         nodes.remove(dying).crash();
         decide(entryNode, recipient, "granted");
         decide(entryNode, rival, "granted");
