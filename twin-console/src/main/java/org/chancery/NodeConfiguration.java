@@ -1,7 +1,5 @@
 package org.chancery;
 
-import java.util.Locale;
-import org.chancery.ledger.FileErrorMessages;
 import com.vaadin.flow.component.html.H2;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
@@ -14,6 +12,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.console.account.AccountStore;
@@ -29,6 +28,7 @@ import org.chancery.engine.StartupException;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.DiskSpace;
+import org.chancery.ledger.FileErrorMessages;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.SigningConfig;
@@ -342,7 +342,8 @@ class NodeConfiguration {
         try (var lines = Files.lines(file)) {
             return lines.findFirst().orElse("");
         } catch (IOException | UncheckedIOException e) {
-            throw new PasswordFileException(file, e instanceof UncheckedIOException unchecked ? unchecked.getCause() : e);
+            throw new PasswordFileException(
+                    file, e instanceof UncheckedIOException unchecked ? unchecked.getCause() : e);
         }
     }
 

@@ -71,7 +71,7 @@ final class RestForwardingFilter implements Filter {
     private record LocalRestWriter(Engine shard, LocalConsoleClient localClient) implements RestWriteService {
         @Override
         public Optional<ForwardedResponse> write(ForwardedRequest request) {
-            return Optional.of(execute(localClient, request));
+            return isWritable() ? Optional.of(execute(localClient, request)) : Optional.empty();
         }
 
         @Override

@@ -49,7 +49,8 @@ public interface ClusterNodeService {
      * @param cluster whether the node belongs to a cluster; if not, membership cannot be changed
      * @param proposals newest first, at most fifty
      */
-    record Overview(boolean cluster, List<ClusterMembership.Node> nodes, List<ChangeRequest> proposals, Version version) {
+    record Overview(
+            boolean cluster, List<ClusterMembership.Node> nodes, List<ChangeRequest> proposals, Version version) {
         public Overview {
             nodes = List.copyOf(nodes);
             proposals = List.copyOf(proposals);

@@ -88,7 +88,9 @@ class ClusterNodeServiceTest {
         assertThat(membershipRecords()).hasSize(2);
         assertThat(membershipRecords().getLast())
                 .contains(
-                        "\"type\":\"nodes-confirmed\"", "\"changes\":[\"remove voter-2\"]", "\"role\":\"ADMINISTRATOR\"")
+                        "\"type\":\"nodes-confirmed\"",
+                        "\"changes\":[\"remove voter-2\"]",
+                        "\"role\":\"ADMINISTRATOR\"")
                 .doesNotContain(ADMIN.personId() + '"', OTHER.personId() + '"');
         assertRejected("nodes.decided", () -> engine.nodes().confirm(OTHER, number, CHANGES));
         LicenceNodeFixture.assertMatchesLedger(engine);
@@ -145,15 +147,18 @@ class ClusterNodeServiceTest {
     void witnessesFindChangesWithoutTwoApprovals() {
         String proposed = recordJson("nodes-proposed", "a", "voter-1", "s1", "");
         assertThat(findingCodes(
-                        proposed, recordJson("nodes-confirmed", "a", "voter-1", "s1", confirmationJson("b", "voter-2"))))
+                        proposed,
+                        recordJson("nodes-confirmed", "a", "voter-1", "s1", confirmationJson("b", "voter-2"))))
                 .isEmpty();
         assertThat(findingCodes(recordJson("nodes-confirmed", "a", "voter-1", "s1", confirmationJson("b", "voter-2"))))
                 .containsExactly("nodes-unproposed");
         assertThat(findingCodes(
-                        proposed, recordJson("nodes-confirmed", "a", "voter-1", "s1", confirmationJson("a", "voter-2"))))
+                        proposed,
+                        recordJson("nodes-confirmed", "a", "voter-1", "s1", confirmationJson("a", "voter-2"))))
                 .containsExactly("nodes-same-person");
         assertThat(findingCodes(
-                        proposed, recordJson("nodes-confirmed", "a", "voter-1", "s1", confirmationJson("b", "voter-1"))))
+                        proposed,
+                        recordJson("nodes-confirmed", "a", "voter-1", "s1", confirmationJson("b", "voter-1"))))
                 .containsExactly("nodes-same-member");
         assertThat(findingCodes(
                         proposed.replace("voter-9", "voter-8"),

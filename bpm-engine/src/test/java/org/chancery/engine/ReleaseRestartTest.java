@@ -132,9 +132,7 @@ class ReleaseRestartTest {
         ledger.nextTerm(); // a new leader runs its background tasks immediately
         LicenceNodeFixture.awaitCondition(
                 "a round has seen both",
-                () -> !releaseDriver
-                        .findRecords("release-rule-applied", later)
-                        .isEmpty());
+                () -> !releaseDriver.findRecords("release-rule-applied", later).isEmpty());
         LicenceNodeFixture.await(releaseDriver.engine(), EngineAvailability.OPEN);
 
         assertThat(releaseDriver.releases().progress(AUDITOR, forged).total()).isZero();

@@ -1,6 +1,5 @@
 package org.chancery.audit;
 
-import org.chancery.ledger.FileErrorMessages;
 import java.io.IOException;
 import java.io.StringReader;
 import java.text.MessageFormat;
@@ -14,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.ResourceBundle;
+import org.chancery.ledger.FileErrorMessages;
 import org.chancery.ledger.ReceiptReading;
 import org.chancery.ledger.TextSanitizer;
 import org.chancery.ledger.verify.KeyAuthority;

@@ -1,10 +1,9 @@
 package org.chancery.cli;
 
-import java.io.UncheckedIOException;
-import org.chancery.ledger.FileErrorMessages;
-import java.io.IOException;
 import java.io.Console;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.chancery.StartupDiagnostics;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.ledger.FileErrorMessages;
 import org.springframework.core.NestedExceptionUtils;
 
 /**

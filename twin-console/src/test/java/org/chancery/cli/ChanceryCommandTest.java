@@ -1,13 +1,13 @@
 package org.chancery.cli;
 
-import java.io.UncheckedIOException;
-import org.chancery.ledger.LedgerException;
-import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.util.List;
 import java.util.Locale;
+import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,7 +104,6 @@ class ChanceryCommandTest {
         assertThat(runWith(unhandled, "bug").text().strip()).isEqualTo("chancery: key: permission denied");
         assertThat(runWith(quoted, "bug").text().strip()).isEqualTo("chancery: Cannot start: key: permission denied");
     }
-
 
     @Test
     void unexpectedFailureIsNoVerdictAndShowsItsStackTraceOnlyOnRequest() {

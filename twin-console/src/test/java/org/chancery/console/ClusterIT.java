@@ -360,7 +360,7 @@ class ClusterIT {
     }
 
     private static Locator membershipChange(Page page, int number) {
-        return page.locator(".finding").filter(new Locator.FilterOptions().setHasText("指令 " + number + "："));
+        return page.locator(".finding").filter(new Locator.FilterOptions().setHasText("提议 " + number + "："));
     }
 
     /**

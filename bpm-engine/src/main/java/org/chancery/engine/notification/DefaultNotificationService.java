@@ -61,7 +61,8 @@ public record DefaultNotificationService(
             read.forEach(notification -> notifications.markRead(notification, clock.instant()));
             if (!read.isEmpty()) {
                 CaseEventRecorder.annotate(
-                        connection, new BusinessTransition("notifications-read", clock.instant()).with("count", read.size()));
+                        connection,
+                        new BusinessTransition("notifications-read", clock.instant()).with("count", read.size()));
             }
             return read;
         });

@@ -52,7 +52,8 @@ public record MissedDeadlineNotifier(TransactionRunner transactions, InstantSour
             }
         }
         if (notified > 0) {
-            CaseEventRecorder.annotate(connection, new BusinessTransition("delays-notified", now).with("count", notified));
+            CaseEventRecorder.annotate(
+                    connection, new BusinessTransition("delays-notified", now).with("count", notified));
         }
         return notified;
     }

@@ -123,7 +123,8 @@ public final class OutboxDispatcher implements Runnable {
             outcomes.put(item, isSubscribed(connection, item) ? Outcome.RETRY_LATER : Outcome.REFUSED);
         }
         if (!due.isEmpty()) {
-            CaseEventRecorder.annotate(connection, transition("notifications-taken").with("count", due.size()));
+            CaseEventRecorder.annotate(
+                    connection, transition("notifications-taken").with("count", due.size()));
         }
         return messages;
     }
@@ -183,7 +184,8 @@ public final class OutboxDispatcher implements Runnable {
             }
         });
         if (!counts.isEmpty()) {
-            CaseEventRecorder.annotate(connection, transition("notifications-settled").with("counts", counts));
+            CaseEventRecorder.annotate(
+                    connection, transition("notifications-settled").with("counts", counts));
         }
         return counts;
     }

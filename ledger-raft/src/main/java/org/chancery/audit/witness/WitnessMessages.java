@@ -1,10 +1,10 @@
 package org.chancery.audit.witness;
 
-import org.chancery.ledger.FileErrorMessages;
 import java.io.IOException;
 import java.text.MessageFormat;
 import java.util.Locale;
 import java.util.ResourceBundle;
+import org.chancery.ledger.FileErrorMessages;
 import org.chancery.ledger.witness.CheckpointPoller;
 import org.chancery.ledger.witness.SplitViewDetector;
 import org.chancery.ledger.witness.WitnessComparisonTracker;

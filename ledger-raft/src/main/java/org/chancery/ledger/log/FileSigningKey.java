@@ -1,6 +1,5 @@
 package org.chancery.ledger.log;
 
-import org.chancery.ledger.FileErrorMessages;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,6 +22,7 @@ import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
+import org.chancery.ledger.FileErrorMessages;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.verify.SignatureAlgorithm;
 

@@ -1,6 +1,5 @@
 package org.chancery.ledger.witness;
 
-import org.chancery.ledger.FileErrorMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
+import org.chancery.ledger.FileErrorMessages;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.TreeHead;

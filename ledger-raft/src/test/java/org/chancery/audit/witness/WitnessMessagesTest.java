@@ -1,6 +1,5 @@
 package org.chancery.audit.witness;
 
-import java.nio.file.NoSuchFileException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -8,6 +7,7 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +32,6 @@ class WitnessMessagesTest {
         assertThat(new WitnessMessages(Locale.ENGLISH).format("error.read", "keys", new NoSuchFileException("keys")))
                 .isEqualTo("keys cannot be read: there is no such file");
     }
-
 
     @Test
     void everyPollResultAndReasonHasAMessage() {

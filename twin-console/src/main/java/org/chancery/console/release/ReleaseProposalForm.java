@@ -96,8 +96,8 @@ class ReleaseProposalForm extends Div {
         }
         Div columns = Widgets.box(
                 "release-columns", terms, new Section(new H2(getTranslation("enact.attached.coming")), evidenceArea));
-        Div actions = Widgets.box(
-                "release-acts", new Paragraph(submit), Widgets.muted(getTranslation("enact.propose.hint")));
+        Div actions =
+                Widgets.box("release-acts", new Paragraph(submit), Widgets.muted(getTranslation("enact.propose.hint")));
         add(columns, mapping, actions);
         updateVisibility();
         startCollecting(UI.getCurrent());

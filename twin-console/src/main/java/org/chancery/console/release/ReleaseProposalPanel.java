@@ -177,9 +177,7 @@ class ReleaseProposalPanel extends Div {
         if (obstacle.filter(explanation -> explanation.code().equals("release.same-person"))
                 .isEmpty()) {
             actions.add(actionWithReason(
-                    "release-return",
-                    getTranslation("enact.return"),
-                    reason -> releases.sendBack(actor, id, reason)));
+                    "release-return", getTranslation("enact.return"), reason -> releases.sendBack(actor, id, reason)));
         }
         return actions;
     }
@@ -196,11 +194,7 @@ class ReleaseProposalPanel extends Div {
 
     private Div actionWithReason(String id, String text, Consumer<String> action) {
         LabelledField reason = LabelledField.reasonInput(
-                "release-reason",
-                getTranslation("enact.reason"),
-                getTranslation("enact.reason.hint"),
-                "",
-                typed -> {});
+                "release-reason", getTranslation("enact.reason"), getTranslation("enact.reason.hint"), "", typed -> {});
         NativeButton button = new ActionButton(
                 id,
                 text,

@@ -99,7 +99,8 @@ class CertificateDisplayIT {
         }
         browser.serve("/log.policy", "text/plain", signers.policy());
         browser.serve("/console/verify-pages.txt", "text/plain", "");
-        browser.serve("/certification.policy", "text/plain", certificates.policy().text());
+        browser.serve(
+                "/certification.policy", "text/plain", certificates.policy().text());
         browser.serve(
                 "/models/" + CaseCertificatesFixture.modelHash(),
                 "application/octet-stream",

@@ -1,13 +1,12 @@
 package org.chancery.ledger.raft.backup;
 
-import java.util.Locale;
-import org.chancery.ledger.FileErrorMessages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -15,6 +14,7 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.chancery.ledger.FileErrorMessages;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
@@ -173,7 +173,6 @@ final class BackupRestorer {
         String reason = FileErrorMessages.reason(cause, Locale.ENGLISH);
         return new LedgerException.Unavailable("Nothing was restored: " + file + " cannot be read: " + reason, cause);
     }
-
 
     /** @return the number of entries the log had beyond the backup, if known */
     private OptionalLong build(Path data, Optional<SubjectKeyTable> subjectKeys, Optional<CheckpointNote> newer) {

@@ -1,6 +1,5 @@
 package org.chancery.ledger.raft.keyadmin;
 
-import org.chancery.ledger.FileErrorMessages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -11,8 +10,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.chancery.ledger.FileErrorMessages;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.FileSigningKey;
@@ -122,7 +123,7 @@ final class KeyChangeAuthorization {
                         .toList();
             }
         } catch (IOException e) {
-            throw rejection(file + " cannot be read: " + FileErrorMessages.describe(e));
+            throw rejection(file + " cannot be read: " + FileErrorMessages.reason(e, Locale.ENGLISH));
         } catch (MalformedTextException e) {
             throw rejection(file + " cannot be read: its line " + e.line()
                     + " is not an officer's verifier key or is a duplicate, or the file lists no officer");
