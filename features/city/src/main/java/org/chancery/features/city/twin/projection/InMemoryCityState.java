@@ -39,8 +39,9 @@ final class InMemoryCityState implements CityState {
 
     /** Copies a state, which must not change during the copy. */
     InMemoryCityState(InMemoryCityState other) {
-        entities = other.entities.clone();
-        other.byType.forEach((type, all) -> byType.put(type, all.clone()));
+        // Not clone(): the clone of an emptied ConcurrentSkipListMap shares its head node with the original.
+        entities = new ConcurrentSkipListMap<>(other.entities);
+        other.byType.forEach((type, all) -> byType.put(type, new ConcurrentSkipListMap<>(all)));
         reported.putAll(other.reported);
         commands.putAll(other.commands);
     }
