@@ -14,6 +14,7 @@ import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.ShardedEngine;
+import org.chancery.ledger.Ledger;
 
 /** A node with two shards and a manual clock, on which services are created on demand. */
 final class ReleaseNodeFixture implements AutoCloseable {
@@ -56,8 +57,14 @@ final class ReleaseNodeFixture implements AutoCloseable {
         awaitOpen("east");
     }
 
-    private void awaitOpen(String shard) throws InterruptedException {
-        LicenceNodeFixture.await(engine.shards().engine(shard), EngineAvailability.OPEN);
+    /** Waits for the new term's barrier first, because a gate stays open until it notices that its term is over. */
+    private void awaitOpen(String name) throws InterruptedException {
+        Engine shard = engine.shards().engine(name);
+        Ledger log = shard.ledger();
+        long term = log.writableTerm().orElseThrow();
+        BooleanSupplier hasBarrier = () -> log.leaf(log.head().size() - 1).term() == term;
+        LicenceNodeFixture.awaitCondition("the barrier of term " + term, hasBarrier);
+        LicenceNodeFixture.await(shard, EngineAvailability.OPEN);
     }
 
     /** Asserts that the rows match the ledgers and that migrations are the only findings, then stops. */
