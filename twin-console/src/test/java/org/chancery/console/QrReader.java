@@ -14,7 +14,10 @@ import java.io.IOException;
 import java.util.Map;
 import javax.imageio.ImageIO;
 
-/** Decodes a QR code from an image, as a phone would. */
+/**
+ * Decodes an image that holds only a QR code. ZXing's search for a code inside a photo is not used, because it misses a
+ * few valid codes depending on their content.
+ */
 final class QrReader {
 
     private QrReader() {}
@@ -27,7 +30,7 @@ final class QrReader {
             return new QRCodeReader()
                     .decode(
                             new BinaryBitmap(new HybridBinarizer(source)),
-                            Map.of(DecodeHintType.TRY_HARDER, Boolean.TRUE))
+                            Map.of(DecodeHintType.PURE_BARCODE, Boolean.TRUE))
                     .getText();
         } catch (NotFoundException | ChecksumException | FormatException e) {
             throw new IOException("no QR code that can be read", e);
