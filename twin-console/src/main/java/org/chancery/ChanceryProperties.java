@@ -12,7 +12,7 @@ import org.springframework.util.unit.DataSize;
 /**
  * Node settings, under {@code chancery.*}.
  *
- * @param data directory for the voters' logs, the engine database and accounts
+ * @param data directory for the voters' logs and the engine database
  * @param origin name of the log and first line of every checkpoint; must not change once the log has an entry
  * @param zone the office's time zone, used to display times and count legal days
  * @param calendars directory of custom holiday calendars, one file per year, which override the bundled ones; default

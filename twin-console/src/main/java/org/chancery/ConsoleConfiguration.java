@@ -11,10 +11,7 @@ import org.chancery.console.api.LogKeyFile;
 import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.erasures.ErasureFormatter;
 import org.chancery.console.inbox.TaskPanelFactory;
-import org.chancery.console.security.DemoAccounts;
-import org.chancery.console.security.ErasedNameCleaner;
 import org.chancery.console.security.OperatorToken;
-import org.chancery.console.security.PasswordReauthenticator;
 import org.chancery.console.security.SessionMessages;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DateTimeFormats;
@@ -35,8 +32,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
-import org.springframework.core.env.Profiles;
-import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** Beans shared by the console views. */
@@ -44,22 +39,15 @@ import org.springframework.security.crypto.password.PasswordEncoder;
 class ConsoleConfiguration {
 
     @Bean
-    AccountStore accounts(DataDirectory dataDirectory, PasswordEncoder encoder, Environment environment) {
-        AccountStore accounts = new AccountStore(dataDirectory.path());
-        if (environment.acceptsProfiles(Profiles.of("demo"))) {
-            DemoAccounts.createMissing(accounts, encoder);
-        }
-        return accounts;
-    }
-
-    @Bean
     DisplayNameResolver displayNameResolver(AccountStore accounts, ShardedEngine engine) {
         return new DisplayNameResolver(accounts, engine::isErased);
     }
 
     @Bean
-    ErasedNameCleaner erasedNameCleaner(AccountStore accounts, ShardedEngine engine) {
-        return new ErasedNameCleaner(accounts, engine::isErased);
+    AccountBootstrap accountBootstrap(
+            Engine engine, DataDirectory directory, PasswordEncoder encoder, Environment environment) {
+        return new AccountBootstrap(engine.accounts(), directory.path(), DataDirectoryMode.of(environment), encoder)
+                .start();
     }
 
     @Bean
@@ -82,11 +70,6 @@ class ConsoleConfiguration {
     @Bean
     NewServiceTemplate newServiceTemplate() {
         return StarterServiceTemplate::files;
-    }
-
-    @Bean
-    PasswordReauthenticator passwordReauthenticator(AuthenticationManager passwords) {
-        return new PasswordReauthenticator(passwords);
     }
 
     @Bean

@@ -7,8 +7,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
 import org.chancery.engine.StartupException;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
@@ -38,54 +36,34 @@ public enum DataDirectoryMode {
     /**
      * Checks the directory's mode, or stores it if none is set yet.
      *
-     * @param accounts the accounts in the directory
      * @throws MismatchException if the directory has a different mode
      * @throws DataDirectory.UnusableException if the mode file cannot be read or written
      */
-    static void checkOrInitialize(Path directory, DataDirectoryMode requested, AccountStore accounts) {
+    public static void checkOrInitialize(Path directory, DataDirectoryMode requested) {
         Optional<DataDirectoryMode> stored = read(directory);
-        DataDirectoryMode found =
-                stored.orElseGet(() -> inferFromAccounts(accounts).orElse(requested));
-        if (requested == DEMO) {
-            accounts.all().stream()
-                    .filter(account -> !account.demo())
-                    .map(UserAccount::username)
-                    .sorted()
-                    .findFirst()
-                    .ifPresent(real -> rejectDemo(
-                            directory,
-                            "its accounts.json holds accounts of real people ('" + real
-                                    + "' is not marked as a demo account)"));
+        requireSame(directory, stored.orElse(requested), requested);
+        if (stored.isEmpty()) {
+            write(directory, requested);
         }
+    }
+
+    static void requireSame(Path directory, DataDirectoryMode found, DataDirectoryMode requested) {
         if (found != requested) {
             if (requested == DEMO) {
-                rejectDemo(directory, "it was created without the demo profile");
+                throw new MismatchException(
+                        "The demo profile lets anyone sign in with a published password, and " + directory
+                                + " was created without the demo profile.",
+                        "Start it with SPRING_PROFILES_ACTIVE=prod, or choose another directory with --data.");
             }
             throw new MismatchException(
                     "The data directory " + directory
                             + " was created in demo mode, in which anyone could sign in as any user.",
                     "Choose another directory with --data, or start it with the demo profile.");
         }
-        if (stored.isEmpty()) {
-            write(directory, requested);
-        }
     }
 
-    /** Infers the mode of a directory that predates the mode file. */
-    private static Optional<DataDirectoryMode> inferFromAccounts(AccountStore accounts) {
-        return accounts.isEmpty()
-                ? Optional.empty()
-                : Optional.of(accounts.all().stream().allMatch(UserAccount::demo) ? DEMO : PRODUCTION);
-    }
-
-    private static void rejectDemo(Path directory, String reason) {
-        throw new MismatchException(
-                "The demo profile, the default for 'run', lets anyone sign in with a published password, and "
-                        + directory + " is not a demo directory: " + reason + ".",
-                "Start it with SPRING_PROFILES_ACTIVE=prod, or choose another directory with --data.");
-    }
-
-    private static Optional<DataDirectoryMode> read(Path directory) {
+    /** Returns the stored mode, or empty for a new directory. */
+    public static Optional<DataDirectoryMode> read(Path directory) {
         Path file = directory.resolve(FILE);
         try {
             if (!Files.exists(file)) {

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.chancery.audit.conformance.ConformanceService;
-import org.chancery.console.account.AccountStore;
 import org.chancery.console.security.ReadConsistencyFilter;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.DocumentPolicy;
@@ -76,8 +75,7 @@ class NodeConfiguration {
     static DataDirectory dataDirectory(ChanceryProperties properties, Environment environment) throws IOException {
         DataDirectory directory = DataDirectory.acquire(properties.data());
         try {
-            DataDirectoryMode.checkOrInitialize(
-                    directory.path(), DataDirectoryMode.of(environment), new AccountStore(directory.path()));
+            DataDirectoryMode.checkOrInitialize(directory.path(), DataDirectoryMode.of(environment));
             return directory;
         } catch (RuntimeException rejected) {
             directory.close();

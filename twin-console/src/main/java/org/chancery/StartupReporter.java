@@ -73,7 +73,9 @@ public class StartupReporter {
             String names = DemoAccounts.ALL.stream()
                     .map(DemoAccounts.DemoUser::username)
                     .collect(Collectors.joining(", "));
-            out.printf("%n  Demo accounts, all with the password %s:%n  %s%n", DemoAccounts.PASSWORD, names);
+            out.printf(
+                    "%n  Demo accounts, all with the password %s:%n  %s%n",
+                    DemoAccounts.PASSWORD, names + ", " + DemoAccounts.WORKER);
         }
         out.printf("%nStop with Ctrl-C. To resume, start again with the same data directory.%n");
         out.flush();

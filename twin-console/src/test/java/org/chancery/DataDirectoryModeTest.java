@@ -3,20 +3,23 @@ package org.chancery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
 import org.chancery.console.security.DemoAccounts;
+import org.chancery.engine.AccountService;
+import org.chancery.engine.Actor;
+import org.chancery.engine.UserAccount;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
+import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** The demo, whose passwords are public, must never share a data directory with production. */
 class DataDirectoryModeTest {
@@ -32,34 +35,10 @@ class DataDirectoryModeTest {
     }
 
     @Test
-    void demoDoesNotOpenADirectoryWithARealAccount() throws Exception {
-        open("prod");
-        new AccountStore(data).put(List.of(account("liu", false)));
-        Files.delete(data.resolve("purpose")); // simulates a directory from before the marker file existed
-        String before = Files.readString(data.resolve("accounts.json"));
-
-        assertThat(startupError("demo"))
-                .contains(data.toString(), "'liu'", "Nothing was started", "SPRING_PROFILES_ACTIVE=prod");
-        assertThat(Files.readString(data.resolve("accounts.json"))).isEqualTo(before);
-        assertThat(data.resolve("purpose")).doesNotExist();
-        open("prod");
-    }
-
-    @Test
-    void realAccountInADemosDirectoryEndsTheDemo() throws Exception {
-        open("demo");
-        AccountStore accounts = new AccountStore(data);
-        DemoAccounts.createMissing(accounts, new Argon2PasswordEncoder(16, 32, 1, 1024, 1));
-        open("demo");
-        accounts.put(List.of(account("liu", false)));
-        assertThat(startupError("demo")).contains("'liu'");
-    }
-
-    @Test
     void directoryBegunForRealIsNoDemoEvenBeforeItHasAccounts() throws Exception {
         open("prod");
         assertThat(startupError("demo")).contains("created without the demo profile", "--data");
-        assertThat(data.resolve("accounts.json")).doesNotExist();
+
         open("other");
     }
 
@@ -68,9 +47,6 @@ class DataDirectoryModeTest {
         open("demo");
         assertThat(startupError("prod")).contains("created in demo mode", "--data");
 
-        Files.delete(data.resolve("purpose"));
-        new AccountStore(data).put(List.of(account("founder", true)));
-        assertThat(startupError("prod")).contains("created in demo mode");
         open("demo");
     }
 
@@ -83,14 +59,27 @@ class DataDirectoryModeTest {
     }
 
     @Test
-    void typoInTheAccountsIsSaidBeforeAnythingStarts() throws Exception {
-        open("prod");
-        Files.writeString(data.resolve("accounts.json"), "[\n  {\"username\": \"liu\",,}\n]\n");
-        assertThat(startupError("prod")).contains("accounts.json", "line 2");
+    void accountsRevealTheModeEvenIfTheModeFileIsLost() {
+        PasswordEncoder encoder = new Argon2PasswordEncoder(16, 32, 1, 1024, 1);
+        UserAccount real = UserAccount.of(
+                new Actor("p-liu", "office", Set.of(Actor.Role.ADMINISTRATOR), Set.of()), "admin", Map.of(), "hash");
+        assertThatThrownBy(
+                        new AccountBootstrap(serviceWith(List.of(real)), data, DataDirectoryMode.DEMO, encoder)::start)
+                .hasMessageContaining("created without the demo profile");
+        assertThatThrownBy(
+                        new AccountBootstrap(
+                                serviceWith(DemoAccounts.accounts(encoder)),
+                                data,
+                                DataDirectoryMode.PRODUCTION,
+                                encoder)::start)
+                .hasMessageContaining("created in demo mode");
     }
 
-    private static UserAccount account(String name, boolean demo) {
-        return new UserAccount(name, "hash", "p-" + name, Map.of(), "tax", Set.of(), Set.of(), demo);
+    private static AccountService serviceWith(List<UserAccount> managed) {
+        return (AccountService) Proxy.newProxyInstance(
+                AccountService.class.getClassLoader(),
+                new Class<?>[] {AccountService.class},
+                (proxy, method, arguments) -> managed);
     }
 
     /** Performs the first step of startup, then releases the directory. */

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.cli.CommandRun;
 import org.chancery.cli.ExitCodes;
-import org.chancery.console.QuietLedgerFixture;
 import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.console.account.AccountStore;
 import org.chancery.engine.Actor;
@@ -88,7 +87,6 @@ class PostgresNodeIT {
         new RetryingClient(TIMEOUT)
                 .call(() ->
                         engine.cases().start(founder, "est", RegistrationCaseFixture.application(COMPANY), COMPANY));
-        QuietLedgerFixture.awaitStaff(engine, node.getBean(AccountStore.class));
         awaitIdle(engine);
     }
 

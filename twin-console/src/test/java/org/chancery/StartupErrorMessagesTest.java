@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.chancery.console.account.AccountStore;
 import org.chancery.engine.EngineConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,46 +23,8 @@ import org.springframework.mock.env.MockEnvironment;
 /** A problem the operator can fix is reported in one line naming the file or setting, never as a stack trace. */
 class StartupErrorMessagesTest {
 
-    private static final String ACCOUNT = """
-            [ { "username": "liu", "passwordHash": "h", "personId": "p-1", "names": {"zh": "刘洋"},
-                "organisation": "tax", "roles": ["CLERK"], "groups": ["tax"] } ]
-            """;
-
     @TempDir
     Path home;
-
-    @Test
-    void handEditedAccountsAreReportedWithLineAndFault() throws Exception {
-        Path file = home.resolve("accounts.json");
-        Files.writeString(file, ACCOUNT);
-        assertThat(new AccountStore(home).findByUsername("liu").orElseThrow().demo())
-                .isFalse();
-
-        assertThat(accountsError(ACCOUNT.replace("\"p-1\",", "\"p-1\""))).contains(file + "", "line 1");
-        assertThat(accountsError(ACCOUNT.replace("\"roles\"", "\"rolles\""))).contains("line 2", "'roles'");
-        assertThat(accountsError(ACCOUNT.replace("} ]", ", \"dmeo\": true } ]")))
-                .contains("'dmeo'");
-        assertThat(accountsError(ACCOUNT.replace("[\"CLERK\"]", "[\"CLARK\"]"))).contains("line 2");
-        assertThat(accountsError(ACCOUNT.replace("\"passwordHash\": \"h\",", "")))
-                .contains("'passwordHash'");
-        assertThat(accountsError(ACCOUNT.replace("[ {", "{").replace("} ]", "}")))
-                .contains("not a list of accounts");
-        assertThat(accountsError("null")).contains("null");
-        assertThat(accountsError("[null]")).contains("null");
-        assertThat(accountsError("")).contains("accounts.json");
-        assertThat(accountsError("[" + ACCOUNT.strip().replaceAll("^\\[|]$", "") + ","
-                        + ACCOUNT.strip().replaceAll("^\\[|]$", "").replace("liu", "LIU") + "]"))
-                .contains("two accounts");
-        Files.write(file, new byte[] {'[', (byte) 0xC4, (byte) 0xE3, ']'});
-        assertThat(errorLine(() -> new AccountStore(home))).contains("UTF-8");
-    }
-
-    private String accountsError(String text) throws IOException {
-        Files.writeString(home.resolve("accounts.json"), text);
-        String line = errorLine(() -> new AccountStore(home));
-        assertThat(line).contains("accounts.json", "correct the file").doesNotContain("org.chancery", "tools.jackson");
-        return line;
-    }
 
     @Test
     void passwordFileThatCannotBeReadIsReported() throws Exception {

@@ -46,6 +46,11 @@ public interface EngineServices {
         return service(LoginService.class);
     }
 
+    /** Returns the service that stores user accounts. */
+    default AccountService accounts() {
+        return service(AccountService.class);
+    }
+
     default CaseCertificationService certifications() {
         return service(CaseCertificationService.class);
     }

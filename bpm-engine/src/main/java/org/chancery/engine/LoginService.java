@@ -27,7 +27,7 @@ public interface LoginService {
         PASSKEY,
         /** OpenID Connect. */
         PROVIDER,
-        /** HTTP Basic. */
+        /** An API token or HTTP Basic. */
         PROGRAM
     }
 
@@ -99,6 +99,9 @@ public interface LoginService {
      * @param count capped at 200
      */
     List<NodeEntry> entries(Actor actor, Optional<String> person, boolean failuresOnly, int first, int count);
+
+    /** Returns whether any node has reported the sign-in with this session id. */
+    boolean hasStarted(String login);
 
     /** Returns whether any node has reported that the session ended. */
     boolean hasEnded(String login);

@@ -63,6 +63,7 @@ public final class ChanceryCommand {
                 .addSubcommand(new RunCommand(terminal))
                 .addSubcommand(new ClusterCommand(terminal))
                 .addSubcommand(new JoinCommand(terminal))
+                .addSubcommand(new UserCommand(terminal))
                 .addSubcommand(new NodesCommand(terminal))
                 .addSubcommand(new ShardsCommand(terminal))
                 .addSubcommand(VerifySubcommand.create(terminal))
@@ -79,6 +80,7 @@ public final class ChanceryCommand {
                 .addSubcommand(new KeysCommand(terminal))
                 .addSubcommand(new HelpCommand())
                 .registerConverter(LogKeyAdmin.Officer.class, KeysCommand::parseOfficer)
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(false) // a file to verify must never be read as options
                 .setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))

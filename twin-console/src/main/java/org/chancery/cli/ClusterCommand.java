@@ -19,11 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.DataDirectory;
 import org.chancery.StartupDiagnostics;
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.security.DemoAccounts;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
-import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -42,7 +39,7 @@ import picocli.CommandLine.Parameters;
 final class ClusterCommand extends ServerCommand {
 
     private static final String ORIGIN = "chancery.local/main";
-    private static final String ACCOUNTS = "accounts.json";
+
     private static final int LOWEST_PORT = 20_000;
     private static final int HIGHEST_PORT = 32_000;
 
@@ -137,15 +134,6 @@ final class ClusterCommand extends ServerCommand {
             Path node = nodeDirectory(specs.size() + 1);
             DataDirectory.acquire(node).close(); // creates it with owner-only permissions
             specs.add(new ClusterSetup.NodeSpec(node, "127.0.0.1", raft));
-        }
-        if (profile.equals("demo")) {
-            DemoAccounts.createMissing(
-                    new AccountStore(nodeDirectory(1)), Argon2PasswordEncoder.defaultsForSpringSecurity_v5_8());
-            for (int i = 2; i <= nodes; i++) {
-                Files.copy(
-                        nodeDirectory(1).resolve(ACCOUNTS),
-                        nodeDirectory(i).resolve(ACCOUNTS)); // preserves permissions
-            }
         }
         ClusterSetup.bootstrap(System.getenv().getOrDefault("CHANCERY_ORIGIN", ORIGIN), specs, signingConfig());
     }

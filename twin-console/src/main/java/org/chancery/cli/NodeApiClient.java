@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
+import org.chancery.console.security.NodeTokenVerifier;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 import tools.jackson.databind.JsonNode;
@@ -38,7 +40,8 @@ final class NodeApiClient {
             paramLabel = "NAME",
             required = true,
             scope = ScopeType.INHERIT,
-            description = "An administrator. The password is read from `CHANCERY_PASSWORD` or prompted for.")
+            description =
+                    "An administrator. Their API token or password is read from `CHANCERY_PASSWORD` or prompted for.")
     private String user;
 
     private String credentials;
@@ -89,6 +92,8 @@ final class NodeApiClient {
         request.header("Authorization", "Basic " + credentials())
                 .header("Accept-Language", terminal.locale().toLanguageTag())
                 .timeout(TIMEOUT);
+        Optional.ofNullable(terminal.environment().get("CHANCERY_NODE_TOKEN"))
+                .ifPresent(token -> request.header(NodeTokenVerifier.HEADER, token.strip()));
         try (HttpClient client = HttpClient.newHttpClient()) {
             request.uri(URI.create(baseUrl.replaceAll("/+$", "") + path));
             return parse(client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray()));

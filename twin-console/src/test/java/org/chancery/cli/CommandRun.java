@@ -25,6 +25,10 @@ public record CommandRun(int exit, String text) {
         return withPassword(password, prepend(subcommand, "nodes", "--url", url, "--user", user));
     }
 
+    public static CommandRun user(String url, String user, String password, String... subcommand) {
+        return withPassword(password, prepend(subcommand, "user", "--url", url, "--user", user));
+    }
+
     private static CommandRun withPassword(String password, String... arguments) {
         return capture(out -> ChanceryCommand.create(
                         new CliTerminal(Locale.ENGLISH, out, out, Map.of(), () -> Optional.of(password)))

@@ -15,9 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.Application;
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.Engine;
+import org.chancery.engine.UserAccount;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,12 +48,13 @@ class BehindProxyIT {
         application = start("prod");
         int port = ((WebServerApplicationContext) application).getWebServer().getPort();
         address = "http://127.0.0.1:" + port;
+        ConsoleFixture.awaitWritable(application.getBean(Engine.class));
         String hash = application.getBean(PasswordEncoder.class).encode("真密码");
-        application.getBean(AccountStore.class).put(List.of(account("liu", hash), account("zhao", hash)));
+        application.getBean(Engine.class).accounts().provision(List.of(account("liu", hash), account("zhao", hash)));
     }
 
     private static UserAccount account(String name, String hash) {
-        return new UserAccount(name, hash, "p-" + name, Map.of(), "audit", Set.of(Role.AUDITOR), Set.of(), false);
+        return UserAccount.of(new Actor("p-" + name, "public", Set.of(Role.APPLICANT), Set.of()), name, Map.of(), hash);
     }
 
     private static ConfigurableApplicationContext start(String profile) {
@@ -129,7 +131,7 @@ class BehindProxyIT {
     void rejectedClientGetsAReadableError() throws Exception {
         HttpResponse<String> anonymous = get("/api/cases/1", "Accept-Language", "zh-CN");
         assertThat(anonymous.statusCode()).isEqualTo(401);
-        assertThat(anonymous.body()).contains("sign-in", "请用用户名和密码登录");
+        assertThat(anonymous.body()).contains("sign-in", "或用户名和密码");
         assertThat(anonymous.headers().firstValue("WWW-Authenticate")).isPresent();
         HttpResponse<String> missing = getAuthenticated("zhao", "真密码", "192.0.2.7");
         assertThat(missing.statusCode()).isEqualTo(404);

@@ -21,6 +21,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.chancery.cli.CommandRun;
+import org.chancery.console.security.DemoAccounts;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -227,7 +228,7 @@ class ClusterIT {
         String body = """
                 {"workerId":"patient","maxTasks":1,"asyncResponseTimeout":%d,
                  "topics":[{"topicName":"%s","lockDuration":10000}]}""".formatted(millis, topic);
-        return JSON.readTree(sendWithRetry(post(node, LocalClusterFixture.WORKER, "/external-task/fetchAndLock", body))
+        return JSON.readTree(sendWithRetry(post(node, DemoAccounts.WORKER, "/external-task/fetchAndLock", body))
                 .body());
     }
 

@@ -20,7 +20,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.Application;
-import org.chancery.console.account.AccountStore;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ShardRegistry;
@@ -59,7 +58,6 @@ public final class ConsoleFixture implements AutoCloseable {
                 "--spring.profiles.active=demo",
                 "--chancery.data=" + data,
                 "--" + QuietLedgerFixture.DEFER_LOGIN_RECORDS));
-        awaitStaff();
     }
 
     private ConsoleFixture(ConfigurableApplicationContext application) {
@@ -107,11 +105,6 @@ public final class ConsoleFixture implements AutoCloseable {
 
     public <T> T bean(Class<T> type) {
         return application.orElseThrow().getBean(type);
-    }
-
-    /** Waits until the current accounts are enrolled. */
-    void awaitStaff() {
-        QuietLedgerFixture.awaitStaff(bean(Engine.class), bean(AccountStore.class));
     }
 
     /** Waits until a signed checkpoint covers all records, so that receipts are available. */

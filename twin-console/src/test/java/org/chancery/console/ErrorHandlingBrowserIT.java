@@ -5,12 +5,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
-import org.chancery.engine.Actor.Role;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -37,18 +31,6 @@ class ErrorHandlingBrowserIT {
     @BeforeAll
     static void open() {
         console = new ConsoleFixture(data);
-        AccountStore accounts = console.bean(AccountStore.class);
-        String password = accounts.findByUsername("registrar").orElseThrow().passwordHash();
-        accounts.put(List.of(new UserAccount(
-                "registrar2",
-                password,
-                "p-second-registrar",
-                Map.of("zh", "马丽", "en", "Ma Li"),
-                "amr",
-                Set.of(Role.CLERK),
-                Set.of("amr"),
-                true)));
-        console.awaitStaff();
     }
 
     @AfterAll

@@ -29,6 +29,9 @@ class EveryRouteIT {
         SampleDataFixture sample = new SampleDataFixture(console);
         checks = List.of(
                 new RouteCheck(ANONYMOUS, "login", "", ".demo"),
+                new RouteCheck(ANONYMOUS, "register", "", "#email"),
+                new RouteCheck(ANONYMOUS, "invitation", "", ".notice"),
+                new RouteCheck(ANONYMOUS, "second-factor", "", ".login a"),
                 new RouteCheck(ANONYMOUS, "verify", "", ".drop"),
                 new RouteCheck("founder", "apply", "", ".services a"),
                 new RouteCheck("founder", "apply/form", "/est", "chancery-form form"),
@@ -39,6 +42,7 @@ class EveryRouteIT {
                 new RouteCheck(
                         "registrar", "inbox", "?task=" + sample.task, ".task-panel:has(chancery-form form) " + DIAGRAM),
                 new RouteCheck("registrar", "mentions", "", ".mentions li"),
+                new RouteCheck("registrar", "identity-check", "", "#identifier"),
                 new RouteCheck("registrar", "account", "", ROW),
                 new RouteCheck("supervisor", "cases", "", ROW),
                 new RouteCheck("supervisor", "deadlines", "?list=late", ROW),
@@ -61,6 +65,7 @@ class EveryRouteIT {
                 new RouteCheck("officer", "erasures", "", ROW),
                 new RouteCheck("admin", "models", "", ROW),
                 new RouteCheck("admin", "organisation", "?of=amr", ROW),
+                new RouteCheck("admin", "users", "", ROW),
                 new RouteCheck("admin", "ledger", "", ROW),
                 new RouteCheck("admin", "audit", "", ".screen > .primary"),
                 new RouteCheck("admin", "sign-ins", "", ROW),

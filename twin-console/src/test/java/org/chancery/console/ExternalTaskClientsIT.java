@@ -25,10 +25,12 @@ import org.camunda.bpm.client.task.ExternalTask;
 import org.camunda.bpm.client.task.ExternalTaskService;
 import org.chancery.Application;
 import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
+import org.chancery.console.security.ApiTokenIssuer;
+import org.chancery.console.security.DemoAccounts;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.LoginService;
+import org.chancery.engine.UserAccount;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -39,7 +41,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.security.crypto.password.PasswordEncoder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -83,6 +84,7 @@ class ExternalTaskClientsIT {
     private static ConfigurableApplicationContext application;
     private static Engine engine;
     private static String rest;
+    private static String token;
 
     private final AtomicBoolean unlocked = new AtomicBoolean();
     private final List<Integer> rejections = new CopyOnWriteArrayList<>();
@@ -98,11 +100,12 @@ class ExternalTaskClientsIT {
                 "--chancery.login.audit-interval=200ms");
         engine = application.getBean(Engine.class);
         rest = "http://localhost:" + application.getEnvironment().getProperty("local.server.port") + "/engine-rest";
-        String hash = application.getBean(PasswordEncoder.class).encode(ConsoleFixture.PASSWORD);
-        UserAccount worker =
-                new UserAccount("payer", hash, "p-payer", Map.of(), "it", Set.of(), Set.of("it-worker"), true);
-        application.getBean(AccountStore.class).put(List.of(worker));
         ConsoleFixture.awaitWritable(engine);
+        UserAccount worker =
+                engine.accounts().findByUsername(DemoAccounts.WORKER).orElseThrow();
+        token = application
+                .getBean(ApiTokenIssuer.class)
+                .issue(worker.actor(), worker, "test", Set.of(UserAccount.TokenScope.WORKER), 1);
     }
 
     @AfterAll
@@ -114,7 +117,7 @@ class ExternalTaskClientsIT {
     void theClientForJava() throws Exception {
         ExternalTaskClient client = ExternalTaskClient.create()
                 .baseUrl(rest)
-                .addInterceptor(new BasicAuthProvider("payer", ConsoleFixture.PASSWORD))
+                .addInterceptor(new BasicAuthProvider(DemoAccounts.WORKER, token))
                 .asyncResponseTimeout(60_000)
                 .lockDuration(600_000)
                 .build();
@@ -150,7 +153,7 @@ class ExternalTaskClientsIT {
     @Requires(Tool.NODE)
     void theClientForJavaScript() throws Exception {
         try (NodeJsProcess worker =
-                new NodeJsProcess("worker.js", rest, "payer", ConsoleFixture.PASSWORD, "it-script")) {
+                new NodeJsProcess("worker.js", rest, DemoAccounts.WORKER, ConsoleFixture.PASSWORD, "it-script")) {
             runBothCases("script");
             assertThat(worker.readOutput().strip()).isEqualTo("refused 403");
         }

@@ -1,7 +1,6 @@
 package org.chancery.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,27 +9,19 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.chancery.cli.ChanceryCommand;
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
-import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.testkit.TestJvm;
 
 /** Runs {@code ./chancery cluster N} as a user would: separate processes on consecutive ports. */
 final class LocalClusterFixture implements AutoCloseable {
-
-    /** The account that fetches the topics {@code it-…}. */
-    static final String WORKER = "payer";
 
     private static final int PORTS = 6;
 
@@ -51,26 +42,8 @@ final class LocalClusterFixture implements AutoCloseable {
                 "--data=" + directory.resolve("cluster"),
                 "--port=" + port,
                 "--profile=demo");
-        addWorker(nodes);
-        awaitLine("cluster", "nodes are ready");
-    }
 
-    /**
-     * Adds a worker account, which the demo lacks. Runs after cluster creation and many seconds before the nodes read
-     * their accounts.
-     */
-    private void addWorker(int nodes) {
-        await("the founding")
-                .atMost(Duration.ofMinutes(5))
-                .until(() -> ClusterSetup.isNode(node(1)) || !cluster.isAlive());
-        for (int node = 1; node <= nodes; node++) {
-            AccountStore accounts = new AccountStore(node(node));
-            accounts.findByUsername("founder")
-                    .map(UserAccount::passwordHash)
-                    .map(hash -> new UserAccount(
-                            WORKER, hash, "p-payer", Map.of(), "it", Set.of(), Set.of("it-worker"), true))
-                    .ifPresent(worker -> accounts.put(List.of(worker)));
-        }
+        awaitLine("cluster", "nodes are ready");
     }
 
     Path node(int number) {

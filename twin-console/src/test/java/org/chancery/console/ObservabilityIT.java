@@ -97,7 +97,6 @@ class ObservabilityIT {
                 "--logging.level.org.chancery.trace=info");
         address = "http://127.0.0.1:"
                 + ((WebServerApplicationContext) application).getWebServer().getPort();
-        QuietLedgerFixture.awaitStaff(application.getBean(Engine.class), application.getBean(AccountStore.class));
     }
 
     /** The previous test may have broken the quorum. */

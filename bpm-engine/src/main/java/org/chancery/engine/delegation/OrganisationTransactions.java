@@ -8,8 +8,8 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.task.TaskAuthorizationSession;
@@ -31,14 +31,12 @@ record OrganisationTransactions(TransactionRunner transactions, ShardContext sha
                 }));
     }
 
-    /** Locks a row that every ledger has from genesis, because the rules span rows that may not exist yet. */
     <T> T runExclusively(Function<Connection, T> command) {
         if (!shard.isMain()) {
             throw new NotPermitted("shards.organisation-in-main", Map.of());
         }
         return transactions.run(connection -> {
-            Jdbc.query(
-                    connection, "select VALUE_ from CH_COUNTER where NAME_ = ? for update", row -> row.getLong(1), "");
+            new StaffRepository(connection).lock();
             return command.apply(connection);
         });
     }

@@ -70,6 +70,11 @@ public final class DefaultLoginService implements LoginService {
     }
 
     @Override
+    public boolean hasStarted(String login) {
+        return transactions.run(connection -> new LoginRepository(connection, new LoginCipher(keys)).hasStarted(login));
+    }
+
+    @Override
     public boolean hasEnded(String login) {
         return transactions.run(connection -> new LoginRepository(connection, new LoginCipher(keys)).hasEnded(login));
     }

@@ -21,6 +21,10 @@ record LoginRepository(Connection connection, LoginCipher cipher) {
         return exists("select 1 from CH_LOGIN where ID_ = ?", id(report, 0));
     }
 
+    boolean hasStarted(String login) {
+        return exists("select 1 from CH_LOGIN where LOGIN_ = ? and OUTCOME_ = 'SIGNED_IN'", login);
+    }
+
     boolean hasEnded(String login) {
         return !login.isEmpty() && exists("select 1 from CH_LOGIN where LOGIN_ = ? and OUTCOME_ <> 'SIGNED_IN'", login);
     }

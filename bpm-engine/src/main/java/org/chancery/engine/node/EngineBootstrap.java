@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.chancery.engine.AccountService;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.ClusterNodeService;
@@ -28,6 +29,7 @@ import org.chancery.engine.SideLedgerAdminService;
 import org.chancery.engine.SlaService;
 import org.chancery.engine.StateHash;
 import org.chancery.engine.UserTaskService;
+import org.chancery.engine.account.DefaultAccountService;
 import org.chancery.engine.admin.DefaultProcessAdminService;
 import org.chancery.engine.admin.MigrationDeviationRecorder;
 import org.chancery.engine.admin.NonPersonalTextValidator;
@@ -345,6 +347,9 @@ public final class EngineBootstrap {
         c.services().register(DocumentService.class, documents, CrossShardDocumentService.class);
         c.services().register(SlaService.class, sla, CrossShardSlaService.class);
         c.services().register(LoginService.class, logins, CrossShardLoginService.class);
+        var accounts = new DefaultAccountService(transactions, keys, organisation, c.clock());
+        c.services().register(AccountService.class, accounts);
+        c.leaderTasks().add(accounts::destroyErasedKeys);
         c.leaderTasks().add(new SlaEscalationTask(transactions, c.clock()));
         prefetcher.add(inboxes::warmUp);
     }

@@ -57,6 +57,12 @@ public record StaffRepository(Connection connection) {
                 .toMember(actor);
     }
 
+    /** Serialises changes to the organisation and to accounts. Locks a row that every ledger has from genesis, because the
+     * rules span rows that may not exist yet. */
+    public void lock() {
+        Jdbc.exists(connection, "select VALUE_ from CH_COUNTER where NAME_ = ? for update", "");
+    }
+
     public void insert(Actor account) {
         Jdbc.update(
                 connection,

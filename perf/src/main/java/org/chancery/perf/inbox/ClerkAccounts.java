@@ -1,19 +1,18 @@
 package org.chancery.perf.inbox;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.AccountService;
+import org.chancery.engine.Actor;
+import org.chancery.engine.UserAccount;
 
-/** Writes the twenty clerks' accounts, as an operator would. They are valid only in demo mode. */
+/** Creates the twenty clerks' accounts. */
 final class ClerkAccounts {
 
     static final String PASSWORD = "chancery-bench";
@@ -23,29 +22,16 @@ final class ClerkAccounts {
 
     private ClerkAccounts() {}
 
-    static void write(Path data) throws IOException {
+    static void provision(AccountService accounts) {
         String hash = hash();
-        List<Map<String, Object>> accounts = IntStream.range(0, PermitServiceFixture.CLERKS)
+        accounts.provision(IntStream.range(0, PermitServiceFixture.CLERKS)
                 .mapToObj(PermitServiceFixture::clerk)
-                .map(name -> Map.of(
-                        "username",
+                .map(name -> UserAccount.of(
+                        new Actor(name, "amr", Set.of(Actor.Role.CLERK), Set.of("amr")),
                         name,
-                        "passwordHash",
-                        hash,
-                        "personId",
-                        name,
-                        "names",
                         Map.of("en", name),
-                        "organisation",
-                        "amr",
-                        "roles",
-                        List.of("CLERK"),
-                        "groups",
-                        List.of("amr"),
-                        "demo",
-                        true))
-                .toList();
-        Files.writeString(data.resolve("accounts.json"), JsonCodec.write(accounts));
+                        hash))
+                .toList());
     }
 
     private static String hash() {

@@ -56,6 +56,7 @@ record InboxDataset(Path data, int open, int closed) {
                     () -> loader.loadClosedTasks(closed), Thread.ofPlatform().daemon()::start);
             loader.loadOpenTasks(open);
             closedTasks.join();
+            ClerkAccounts.provision(engine.accounts());
             System.out.printf("%,d open and %,d closed tasks: %.0f s%n", open, closed, Timing.secondsSince(start));
             IntegrityService.Status status = engine.integrity().check(INTEGRITY_CHECK_TIMEOUT);
             if (status.checked().isEmpty() || !status.isConsistent()) {
@@ -63,7 +64,7 @@ record InboxDataset(Path data, int open, int closed) {
             }
             System.out.printf("%,d rows match the ledger: %.0f s%n", status.rows(), Timing.secondsSince(start));
         }
-        ClerkAccounts.write(data);
+
         Files.createFile(completeMarker);
     }
 

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.LoginService.AuthMethod;
+import org.chancery.engine.UserAccount;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
@@ -69,7 +70,7 @@ public final class CurrentUser implements UserDetails {
 
     @Override
     public Collection<? extends GrantedAuthority> getAuthorities() {
-        return account.roles().stream()
+        return account.access().roles().stream()
                 .map(role -> new SimpleGrantedAuthority("ROLE_" + role))
                 .toList();
     }

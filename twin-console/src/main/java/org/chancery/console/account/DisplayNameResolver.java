@@ -6,10 +6,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.UserAccount;
 
 /**
  * Resolves the pseudonyms in the engine and the ledger to display names. After an erasure, the account remains until
- * the operator removes it, but its name is no longer displayed.
+ * it is erased too, but its name is no longer displayed.
  */
 public final class DisplayNameResolver {
 
@@ -24,9 +26,13 @@ public final class DisplayNameResolver {
 
     /** Returns the person's name, unless the person is unknown or erased. */
     public Optional<String> name(String personId, Locale locale) {
-        return accounts.findByPersonId(personId)
-                .filter(account -> !erased.test(personId))
-                .flatMap(account -> name(account, locale));
+        try {
+            return accounts.findByPersonId(personId)
+                    .filter(account -> !erased.test(personId))
+                    .flatMap(account -> name(account, locale));
+        } catch (EngineException unavailable) { // no view should fail because of a name
+            return Optional.empty();
+        }
     }
 
     /** Returns the message key to display when there is no name. */
@@ -39,14 +45,14 @@ public final class DisplayNameResolver {
 
     /** Returns the candidate groups that have at least one account. */
     public Set<String> departments() {
-        return accounts.all().stream()
-                .flatMap(account -> account.groups().stream())
+        return accounts.staff().stream()
+                .flatMap(account -> account.access().groups().stream())
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     public static Optional<String> name(UserAccount account, Locale locale) {
-        String name = account.names().get(locale.getLanguage());
+        String name = account.profile().names().get(locale.getLanguage());
         return Optional.ofNullable(name)
-                .or(() -> account.names().values().stream().findFirst());
+                .or(() -> account.profile().names().values().stream().findFirst());
     }
 }

@@ -4,17 +4,19 @@ import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.Map;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.security.NodeTokenVerifier;
 import org.chancery.engine.ClusterNodeService;
 import org.chancery.engine.Engine;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Serves cluster membership as JSON, for {@code ./chancery nodes}. Each call sends the caller's password to this node,
+ * Serves cluster membership as JSON, for {@code ./chancery nodes}. Each call sends the caller's credentials to this node,
  * which then attests their identity.
  */
 @RestController
@@ -22,8 +24,10 @@ import org.springframework.web.bind.annotation.RestController;
 class ClusterNodeController {
 
     private final Engine engine;
+    private final NodeTokenVerifier nodeToken;
 
-    ClusterNodeController(Engine engine) {
+    ClusterNodeController(Engine engine, NodeTokenVerifier nodeToken) {
+        this.nodeToken = nodeToken;
         this.engine = engine;
     }
 
@@ -42,13 +46,20 @@ class ClusterNodeController {
 
     @Operation(summary = "Proposes a membership change")
     @PostMapping("/proposals")
-    Map<String, String> propose(@RequestBody Changes proposed) {
+    Map<String, String> propose(
+            @RequestBody Changes proposed,
+            @RequestHeader(name = NodeTokenVerifier.HEADER, defaultValue = "") String token) {
+        nodeToken.verify(token);
         return Map.of("number", engine.nodes().propose(CurrentUser.actor(), proposed.changes()));
     }
 
     @Operation(summary = "Confirms a membership change as the second administrator")
     @PostMapping("/proposals/{number}/confirm")
-    Map<String, String> confirm(@PathVariable String number, @RequestBody Changes reviewed) {
+    Map<String, String> confirm(
+            @PathVariable String number,
+            @RequestBody Changes reviewed,
+            @RequestHeader(name = NodeTokenVerifier.HEADER, defaultValue = "") String token) {
+        nodeToken.verify(token);
         engine.nodes().confirm(CurrentUser.actor(), number, reviewed.changes());
         return Map.of("number", number);
     }

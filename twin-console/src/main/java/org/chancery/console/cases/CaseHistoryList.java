@@ -151,6 +151,8 @@ class CaseHistoryList extends Div {
         String name =
                 people.name(step.actor(), locale).orElseGet(() -> getTranslation(people.placeholderKey(step.actor())));
         String organisation = step.organisation();
-        return organisation.isEmpty() ? name : getTranslation("person.of", name, getTranslation("org." + organisation));
+        return organisation.isEmpty()
+                ? name
+                : getTranslation("person.of", name, Widgets.departmentName(this, organisation));
     }
 }

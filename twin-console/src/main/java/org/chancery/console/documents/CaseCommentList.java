@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.account.UserAccount;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
@@ -22,6 +21,7 @@ import org.chancery.engine.DocumentService;
 import org.chancery.engine.DocumentService.Comment;
 import org.chancery.engine.DocumentService.Party;
 import org.chancery.engine.DocumentService.State;
+import org.chancery.engine.UserAccount;
 
 /** Lists a case's comments, oldest first, with a field for adding one. */
 class CaseCommentList extends Div {

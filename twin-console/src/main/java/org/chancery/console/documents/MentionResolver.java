@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
-import org.chancery.console.account.UserAccount;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
+import org.chancery.engine.UserAccount;
 
 /** Resolves mentions in comments: {@code @} followed by a clerk's user name. */
 record MentionResolver(AccountStore accounts, DisplayNameResolver people) {
@@ -23,9 +23,9 @@ record MentionResolver(AccountStore accounts, DisplayNameResolver people) {
 
     /** Returns the other clerks in the actor's organisation. */
     List<UserAccount> colleaguesOf(Actor actor) {
-        return accounts.all().stream()
+        return accounts.staff().stream()
                 .filter(account -> account.actor().hasRole(Actor.Role.CLERK))
-                .filter(account -> account.organisation().equals(actor.organisation()))
+                .filter(account -> account.access().organisation().equals(actor.organisation()))
                 .filter(account -> !account.personId().equals(actor.personId()))
                 .sorted(Comparator.comparing(UserAccount::username))
                 .toList();

@@ -26,6 +26,7 @@ class MembershipChangeForm extends Div {
     private final LabelledField leaving;
     private final LabelledField other;
     private final LabelledField password;
+    private final LabelledField nodeToken;
 
     MembershipChangeForm(NodesView.Context context, ClusterNodeService.Overview overview) {
         List<String> nodes =
@@ -41,9 +42,10 @@ class MembershipChangeForm extends Div {
                 roleAndUpgradeOptions(nodes, overview.version()),
                 new MembershipChangeFormatter(this::getTranslation)::format);
         password = LabelledField.password("node-password", getTranslation("nodes.password"));
+        nodeToken = context.newTokenField("node-token");
         NativeButton send = new ActionButton(getTranslation("nodes.propose"), this::propose).primary();
         add(new H2(getTranslation("nodes.new")), new Paragraph(getTranslation("nodes.new.text")), feedback);
-        add(line, leaving, other, password, send);
+        add(line, leaving, other, password, nodeToken, send);
     }
 
     private static List<String> roleAndUpgradeOptions(List<String> nodes, ClusterNodeService.Version version) {
@@ -73,10 +75,12 @@ class MembershipChangeForm extends Div {
             feedback.add(MessageBanner.problem(getTranslation("nodes.password.wrong"), ""));
         }
         password.clear();
+        nodeToken.clear();
     }
 
     private void submit(List<String> changes) {
         try {
+            context.nodeToken().verify(nodeToken.value().strip());
             String number = context.nodes().propose(CurrentUser.actor(), changes);
             line.clear();
             leaving.clear();

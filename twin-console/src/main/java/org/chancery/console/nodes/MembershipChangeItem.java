@@ -20,11 +20,13 @@ class MembershipChangeItem extends Div {
     private final transient ClusterNodeService.ChangeRequest change;
     private final Div feedback = new Div();
     private final LabelledField password;
+    private final LabelledField nodeToken;
 
     MembershipChangeItem(NodesView.Context context, ClusterNodeService.ChangeRequest change) {
         this.context = context;
         this.change = change;
         this.password = LabelledField.password("node-password-" + change.number(), getTranslation("nodes.password"));
+        this.nodeToken = context.newTokenField("node-token-" + change.number());
         addClassName("finding");
         MembershipChangeFormatter formatter = new MembershipChangeFormatter(this::getTranslation);
         UnorderedList changes = new UnorderedList();
@@ -63,17 +65,21 @@ class MembershipChangeItem extends Div {
                 click -> execute(() -> context.nodes().decline(CurrentUser.actor(), change.number())));
         NativeButton confirm = new ActionButton(getTranslation("nodes.confirm"), this::confirm).primary();
         String waiting = getTranslation("nodes.second", change.proposed().node());
-        return new ApprovalBar(ownProposal, waiting, decline, password, confirm);
+        return new ApprovalBar(ownProposal, waiting, decline, password, nodeToken, confirm);
     }
 
     private void confirm() {
         if (context.reauthenticator().verify(password.value())) {
-            execute(() -> context.nodes().confirm(CurrentUser.actor(), change.number(), change.changes()));
+            execute(() -> {
+                context.nodeToken().verify(nodeToken.value().strip());
+                context.nodes().confirm(CurrentUser.actor(), change.number(), change.changes());
+            });
         } else {
             feedback.removeAll();
             feedback.add(MessageBanner.problem(getTranslation("nodes.password.wrong"), ""));
         }
         password.clear();
+        nodeToken.clear();
     }
 
     private void execute(Runnable action) {

@@ -1,5 +1,6 @@
 package org.chancery.console.nodes;
 
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -16,11 +17,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.security.NodeTokenVerifier;
 import org.chancery.console.security.PasswordReauthenticator;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
@@ -45,20 +48,30 @@ public class NodesView extends AbstractConsoleView {
     record Context(
             ClusterNodeService nodes,
             PasswordReauthenticator reauthenticator,
+            NodeTokenVerifier nodeToken,
             ErrorMessages errors,
             DisplayNameResolver people,
-            DateTimeFormats time) {}
+            DateTimeFormats time) {
+
+        LabelledField newTokenField(String id) {
+            LabelledField field = LabelledField.password(id, UI.getCurrent().getTranslation("nodes.token"))
+                    .with("autocomplete", "off");
+            field.setVisible(nodeToken.required());
+            return field;
+        }
+    }
 
     public NodesView(
             Engine engine,
             PasswordReauthenticator reauthenticator,
+            NodeTokenVerifier nodeToken,
             ErrorMessages errors,
             DisplayNameResolver people,
             DateTimeFormats time,
             UiChangeBroadcaster live) {
         super("nodes.title");
         this.engine = engine;
-        this.context = new Context(engine.nodes(), reauthenticator, errors, people, time);
+        this.context = new Context(engine.nodes(), reauthenticator, nodeToken, errors, people, time);
         addClassName("wide");
         add(new H1(t("nodes.title")), Widgets.lead(t("nodes.lead")));
         ClusterNodeService.Overview current = engine.nodes().overview(CurrentUser.actor());

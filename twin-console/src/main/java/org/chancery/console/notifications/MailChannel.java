@@ -116,6 +116,12 @@ public final class MailChannel implements NotificationChannel {
         return send(() -> message(UUID.randomUUID().toString(), to, at, subject, text));
     }
 
+    /** Sends a message that is not about a case, without retries. */
+    public Outcome sendText(String address, Locale locale, String subject, String text, Instant at) {
+        NotificationService.Contact to = new NotificationService.Contact(NAME, address, locale.toLanguageTag());
+        return send(() -> message(UUID.randomUUID().toString(), to, at, subject, text));
+    }
+
     private interface MessageSupplier {
         MimeMessage get() throws MessagingException;
     }

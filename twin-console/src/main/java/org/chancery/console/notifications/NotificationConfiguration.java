@@ -18,7 +18,7 @@ class NotificationConfiguration {
 
     @Bean
     @ConditionalOnExpression("'${chancery.mail.host:}' != ''")
-    NotificationChannel mailChannel(SmtpProperties settings, NotificationFormatter formatter) {
+    MailChannel mailChannel(SmtpProperties settings, NotificationFormatter formatter) {
         return new MailChannel(settings, formatter);
     }
 }

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.BackgroundTask;
+import org.chancery.console.shell.FieldErrorPresenter;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
@@ -170,7 +171,7 @@ class ReleaseProposalForm extends Div {
     }
 
     private void propose() {
-        new FieldErrorPresenter(context, Map.of("ground", reason, "effective", effective, "cutOver", cutOver))
+        new FieldErrorPresenter(context.errors(), Map.of("ground", reason, "effective", effective, "cutOver", cutOver))
                 .run(() -> executor.accept(
                         () -> context.workbench().releases().propose(draft.actor(), terms(), evidence)));
     }

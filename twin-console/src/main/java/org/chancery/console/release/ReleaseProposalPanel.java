@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import org.chancery.console.backtest.BacktestSummaryPanel;
 import org.chancery.console.modeldiff.ModelChangeList;
 import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.FieldErrorPresenter;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
@@ -198,7 +199,7 @@ class ReleaseProposalPanel extends Div {
         NativeButton button = new ActionButton(
                 id,
                 text,
-                () -> new FieldErrorPresenter(context, Map.of("ground", reason))
+                () -> new FieldErrorPresenter(context.errors(), Map.of("ground", reason))
                         .run(() -> executor.accept(() -> action.accept(reason.value()))));
         return new Div(reason, button);
     }

@@ -9,18 +9,21 @@ import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
+import org.chancery.engine.UserAccount;
 
-/** Shows the current user's sessions, passkeys and recent logins. */
+/** Shows the current user's details, credentials, sessions and recent logins. */
 @Route("account")
 @PermitAll
 public class AccountView extends AbstractConsoleView {
@@ -32,15 +35,28 @@ public class AccountView extends AbstractConsoleView {
             LoginSessionRegistry sessions,
             PasskeyService passkeys,
             PasswordReauthenticator reauthenticator,
+            AccountStore accounts,
+            PasswordPolicy policy,
+            SecondFactorService secondFactor,
+            ApiTokenIssuer tokens,
             ErrorMessages errors,
             DateTimeFormats time) {
         super("account.title");
         addClassNames("wide", "account");
-        add(new H1(t("account.title")), new ActiveSessionsPanel(sessions, time));
-        add(
-                FederatedAccounts.isFederated(CurrentUser.get())
-                        ? new Section(new H2(t("passkeys.title")), new Paragraph(t("passkeys.at-provider")))
-                        : new PasskeyPanel(passkeys, reauthenticator, errors, time));
+        UserAccount account = accounts.findLocal(CurrentUser.actor().personId())
+                .orElse(CurrentUser.get().account());
+        add(new H1(t("account.title")), details(account));
+        if (FederatedAccounts.isFederated(account) || account.passwordHash().isEmpty()) {
+            add(
+                    new Section(new H2(t("passkeys.title")), new Paragraph(t("passkeys.at-provider"))),
+                    new ActiveSessionsPanel(sessions, time));
+        } else {
+            add(
+                    new CredentialsPanel(account, engine.accounts(), reauthenticator, policy, secondFactor, errors),
+                    new PasskeyPanel(passkeys, reauthenticator, errors, time),
+                    new ActiveSessionsPanel(sessions, time),
+                    new ApiTokenPanel(account, tokens, reauthenticator, errors, time));
+        }
         Section recent = new Section(new H2(t("account.recent")), new Paragraph(t("account.recent.text")));
         recent.setId("recent");
         try {
@@ -60,5 +76,21 @@ public class AccountView extends AbstractConsoleView {
         DataTable rows = new DataTable(t("account.recent"), cells.headers());
         found.forEach(login -> rows.addRow(cells.of(login.entry()).toArray(Component[]::new)));
         return rows;
+    }
+
+    private KeyValueList details(UserAccount account) {
+        KeyValueList details = new KeyValueList();
+        if (!FederatedAccounts.isFederated(account)) {
+            details.addItem(t("login.username"), account.username());
+        }
+        if (account.access().isCitizen()) {
+            details.addItem(
+                    t("account.assurance"),
+                    t("account.assurance." + account.profile().assurance()));
+        }
+        String identifier = account.profile().verifiedIdentifier();
+        return identifier.isEmpty()
+                ? details
+                : details.addItem(t("identity.identifier"), identifier.replaceAll(".(?=.{4})", "•"));
     }
 }

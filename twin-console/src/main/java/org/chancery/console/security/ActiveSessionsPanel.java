@@ -15,6 +15,7 @@ import org.chancery.console.security.LoginSessionRegistry.ActiveLogin;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.LoginService.Outcome;
@@ -25,7 +26,7 @@ class ActiveSessionsPanel extends Section {
     private final transient LoginSessionRegistry registry;
     private final transient DateTimeFormats time;
     private final String person = CurrentUser.actor().personId();
-    private final Div feedback = new Div();
+    private final FeedbackArea feedback = new FeedbackArea();
     private final Div list = new Div();
 
     ActiveSessionsPanel(LoginSessionRegistry registry, DateTimeFormats time) {
@@ -38,7 +39,7 @@ class ActiveSessionsPanel extends Section {
         if (registry.maxSessions() > 0) {
             rule += " " + getTranslation("sessions.at-once", registry.maxSessions());
         }
-        feedback.getElement().setAttribute("tabindex", "-1");
+
         add(new H2(getTranslation("sessions.title")), new Paragraph(rule), feedback, list);
         refresh();
     }
@@ -88,9 +89,7 @@ class ActiveSessionsPanel extends Section {
                 sessions.stream().filter(one -> !isCurrent(one)).toList();
         others.forEach(session -> registry.end(session, Outcome.ENDED));
         refresh();
-        feedback.removeAll();
-        feedback.add(MessageBanner.done(
+        feedback.show(MessageBanner.done(
                 getTranslation("sessions.ended", others.size()), getTranslation("sessions.ended.text")));
-        feedback.getElement().callJsFunction("focus"); // the focused button was removed
     }
 }

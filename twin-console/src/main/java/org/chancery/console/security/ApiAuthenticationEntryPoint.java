@@ -48,6 +48,13 @@ final class ApiAuthenticationEntryPoint implements AuthenticationEntryPoint {
                 String text = texts.getTranslation("login.locked." + scope, request.getLocale(), block.minutes());
                 writeProblem(request, response, 429, "locked", text);
             }
+            case ApiAuthenticationManager.InsufficientCredentialsException refused ->
+                writeProblem(
+                        request,
+                        response,
+                        HttpServletResponse.SC_FORBIDDEN,
+                        refused.getMessage(),
+                        message("api." + refused.getMessage(), request));
             default -> {
                 response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Chancery\", charset=\"UTF-8\"");
                 writeProblem(

@@ -1,13 +1,14 @@
 package org.chancery.console.security;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.UserAccount;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** The demo users: one founder, a clerk in each department, and the supervisory roles. */
@@ -15,6 +16,9 @@ public final class DemoAccounts {
 
     /** Publicly known, so it is accepted only under the demo profile, which listens only on loopback. */
     public static final String PASSWORD = "chancery-demo";
+
+    /** The external task worker, for topics that start with {@code it-}. */
+    public static final String WORKER = "worker";
 
     /** A demo user, as listed on the login page and in the start-up output. */
     public record DemoUser(String username, String zh, String en, String organisation, Role role, Set<String> groups) {}
@@ -53,30 +57,27 @@ public final class DemoAccounts {
         return new DemoUser(username, zh, en, department, Role.CLERK, Set.of(department));
     }
 
-    /** Creates the missing accounts. Existing ones retain their pseudonym, and therefore their cases. */
-    public static void createMissing(AccountStore accounts, PasswordEncoder encoder) {
-        List<UserAccount> created = new ArrayList<>();
-        for (DemoUser demo : ALL) {
-            if (accounts.findByUsername(demo.username()).isEmpty()) {
-                // Share one hash: separate salts would take seconds and cannot protect a public password.
-                String hash = created.isEmpty()
-                        ? encoder.encode(PASSWORD)
-                        : created.getFirst().passwordHash();
-                created.add(new UserAccount(
-                        demo.username(),
-                        hash,
-                        "p-" + UUID.randomUUID(),
-                        Map.of("zh", demo.zh(), "en", demo.en()),
-                        demo.organisation(),
-                        ROLES_IMPLYING_CLERK.contains(demo.role())
-                                ? Set.of(demo.role(), Role.CLERK)
-                                : Set.of(demo.role()),
-                        demo.groups(),
-                        true));
-            }
+    /** Returns the accounts. Their pseudonyms are the same on every node. */
+    public static List<UserAccount> accounts(PasswordEncoder encoder) {
+        // Share one hash: separate salts would take seconds and cannot protect a public password.
+        String hash = encoder.encode(PASSWORD);
+        List<UserAccount> accounts = new ArrayList<>();
+        for (DemoUser user : ALL) {
+            Set<Role> roles =
+                    ROLES_IMPLYING_CLERK.contains(user.role()) ? Set.of(user.role(), Role.CLERK) : Set.of(user.role());
+            Actor actor = new Actor(personId(user.username()), user.organisation(), roles, user.groups());
+            accounts.add(UserAccount.of(actor, user.username(), Map.of("zh", user.zh(), "en", user.en()), hash));
         }
-        if (!created.isEmpty()) {
-            accounts.put(created);
-        }
+        Actor worker = new Actor(personId(WORKER), "it", Set.of(), Set.of("it-worker"));
+        accounts.add(UserAccount.of(worker, WORKER, Map.of("zh", "演示程序", "en", "Demo worker"), hash));
+        return accounts;
+    }
+
+    public static boolean contains(UserAccount account) {
+        return account.personId().equals(personId(account.username()));
+    }
+
+    private static String personId(String username) {
+        return "p-" + UUID.nameUUIDFromBytes(("demo " + username).getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -11,16 +11,16 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.account.UserAccount;
 import org.chancery.console.security.LoginProperties.Grant;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.LoginService;
+import org.chancery.engine.UserAccount;
 import org.chancery.ledger.Sha256;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Creates accounts from an identity provider's claims. These accounts have no password and are not in the accounts
- * file. The pseudonym depends only on issuer and subject (OpenID Connect Core §5.7), so it is the same on all nodes,
+ * Creates accounts from an identity provider's claims. These accounts have no password and are not stored as local
+ * accounts. The pseudonym depends only on issuer and subject (OpenID Connect Core §5.7), so it is the same on all nodes,
  * and a user name chosen at the provider cannot select a local account.
  */
 final class FederatedAccounts {
@@ -78,8 +78,18 @@ final class FederatedAccounts {
             return Optional.empty();
         }
         String person = pseudonym(subject);
+        UserAccount.Access access = new UserAccount.Access(organisations.getFirst(), roles, groups, subject);
         return Optional.of(new UserAccount(
-                person, settingsStamp, person, names(claims), organisations.getFirst(), roles, groups, false));
+                person, person, profile(claims), access, UserAccount.Credentials.ofPassword(settingsStamp)));
+    }
+
+    private UserAccount.Profile profile(Map<String, Object> claims) {
+        return !provider.identifierClaim().isEmpty()
+                        && claims.get(provider.identifierClaim()) instanceof String identifier
+                        && !identifier.isBlank()
+                        && identifier.length() <= MAX_NAME_LENGTH
+                ? new UserAccount.Profile(names(claims), UserAccount.AssuranceLevel.SUBSTANTIAL, identifier)
+                : UserAccount.Profile.unverified(names(claims));
     }
 
     private List<Grant> matchingGrants(Set<String> authorities) {

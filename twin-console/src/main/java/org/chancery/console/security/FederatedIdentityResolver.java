@@ -2,20 +2,16 @@ package org.chancery.console.security;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
-import org.chancery.engine.Actor;
+import org.chancery.engine.UserAccount;
 
 /**
  * Maps a user authenticated by the identity provider to an account. One person must not have two identities, which
- * would defeat the four-eyes rule, so a user with a local account signs in as that account once the operator has linked
+ * would defeat the four-eyes rule, so a user with a local account signs in as that account once administrators have linked
  * it to their subject. Users may choose their own names, so a matching name never creates a link; it only indicates
  * that one is missing.
- *
- * @param demo whether demo accounts may sign in
  */
-record FederatedIdentityResolver(FederatedAccounts federatedAccounts, AccountStore accounts, boolean demo) {
+record FederatedIdentityResolver(FederatedAccounts federatedAccounts, AccountStore accounts) {
 
     /**
      * @param claims the claims of a verified ID token
@@ -24,20 +20,20 @@ record FederatedIdentityResolver(FederatedAccounts federatedAccounts, AccountSto
     Optional<UserAccount> resolve(String subject, Map<String, Object> claims) {
         Optional<UserAccount> linked = accounts.findBySubject(subject);
         return linked.isPresent()
-                ? linked.filter(account -> demo || !account.demo())
+                ? linked.filter(UserAccount::enabled)
                 : federatedAccounts.toAccount(subject, claims).filter(federated -> !isMissingLink(federated, claims));
     }
 
     LoginView.LoginError rejectionReason(String subject, Map<String, Object> claims) {
         return federatedAccounts.toAccount(subject, claims).isPresent()
+                        && accounts.findBySubject(subject).isEmpty()
                 ? LoginView.LoginError.NOT_LINKED
                 : LoginView.LoginError.NO_GRANT;
     }
 
     /** Citizens are exempt: they may share a clerk's user name and must not learn that it exists. */
     private boolean isMissingLink(UserAccount federated, Map<String, Object> claims) {
-        boolean citizen = federated.groups().isEmpty() && federated.roles().equals(Set.of(Actor.Role.APPLICANT));
-        return !citizen
+        return !federated.access().isCitizen()
                 && claims.get("preferred_username") instanceof String name
                 && accounts.findByUsername(name).isPresent();
     }
@@ -45,9 +41,6 @@ record FederatedIdentityResolver(FederatedAccounts federatedAccounts, AccountSto
     /** Returns whether a federated login is still valid. It ends once its subject is linked to a local account. */
     boolean isValid(UserAccount federated) {
         return federatedAccounts.isCurrent(federated)
-                && accounts.linkedAccounts()
-                        .noneMatch(account -> federatedAccounts
-                                .pseudonym(account.providerSubject())
-                                .equals(federated.personId()));
+                && accounts.findBySubject(federated.access().providerSubject()).isEmpty();
     }
 }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.account.UserAccount;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
 import org.chancery.engine.LoginService.AuthMethod;
@@ -23,6 +22,7 @@ import org.chancery.engine.LoginService.FederatedAccount;
 import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.PasskeyUse;
 import org.chancery.engine.LoginService.Report;
+import org.chancery.engine.UserAccount;
 
 /**
  * Buffers this node's login events and records them in batches. Logins therefore never wait for a quorum, and failed

@@ -2,8 +2,8 @@ package org.chancery.console.security;
 
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Optional;
 import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.ReplicatedAccountStore;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
@@ -15,6 +15,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
+import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** Beans shared by all login methods. */
 @Configuration(proxyBeanMethods = false)
@@ -31,18 +32,22 @@ class LoginConfiguration {
     }
 
     @Bean
-    LoginAuditBuffer loginAuditBuffer(Engine engine, AccountStore accounts, Clock clock) {
-        LoginService logins = engine.logins();
+    LoginAuditBuffer loginAuditBuffer(Engine engine, Clock clock) {
         String node = engine.ledger().messaging().map(ClusterMessaging::self).orElse("engine-1");
-        LoginAuditBuffer auditBuffer = new LoginAuditBuffer(report -> record(report, engine), node, clock);
-        accounts.setFederatedLookup(person -> auditBuffer
-                .findFederatedAccount(person)
-                .or(() -> findFederatedAccount(logins, person))
-                .map(FederatedAccounts::fromJson));
-        return auditBuffer;
+        return new LoginAuditBuffer(report -> record(report, engine), node, clock);
     }
 
-    /** Also enrols federated users as staff, as they are not in the accounts file. Both commands are idempotent. */
+    @Bean
+    AccountStore accounts(Engine engine, LoginAuditBuffer auditBuffer) {
+        return new ReplicatedAccountStore(
+                engine,
+                person -> auditBuffer
+                        .findFederatedAccount(person)
+                        .or(() -> engine.logins().findFederatedAccount(person))
+                        .map(FederatedAccounts::fromJson));
+    }
+
+    /** Also enrols federated users as staff, as they have no local account. Both commands are idempotent. */
     private static void record(LoginService.Report report, Engine engine) {
         engine.logins().record(report);
         if (!report.federatedAccounts().isEmpty()) {
@@ -51,15 +56,6 @@ class LoginConfiguration {
                             .map(federated -> FederatedAccounts.fromJson(federated.account())
                                     .actor())
                             .toList());
-        }
-    }
-
-    /** Ignores errors, so that no view fails because a name is unavailable. */
-    private static Optional<String> findFederatedAccount(LoginService logins, String person) {
-        try {
-            return logins.findFederatedAccount(person);
-        } catch (EngineException unreadable) {
-            return Optional.empty();
         }
     }
 
@@ -77,10 +73,19 @@ class LoginConfiguration {
                 engine.ledger().cipher(),
                 accounts,
                 new FederatedAccounts(settings.provider()),
-                new LoginRevocationList(peers, ticket -> hasEnded(logins, ticket), clock, idle),
+                new LoginStatusTracker(
+                        peers, ticket -> hasStarted(logins, ticket), ticket -> hasEnded(logins, ticket), clock, idle),
                 clock,
                 new LoginTicketService.Limits(idle, settings.maxLifetime()),
                 environment.acceptsProfiles(Profiles.of("demo")));
+    }
+
+    private static boolean hasStarted(LoginService logins, LoginTicket ticket) {
+        try {
+            return logins.hasStarted(ticket.login().toString());
+        } catch (EngineException unreadable) {
+            return false;
+        }
     }
 
     /** Without its database, a node relies on revocations from its peers. It then serves only an error page. */
@@ -120,5 +125,39 @@ class LoginConfiguration {
             LoginSessionRegistry sessionRegistry,
             Clock clock) {
         return new PasskeyService(engine.logins(), accounts, tickets, sessionRegistry, clock);
+    }
+
+    @Bean
+    SecondFactorService secondFactorService(LoginProperties settings, PeerBroadcaster peers, Clock clock) {
+        return new SecondFactorService(settings.secondFactorRoles(), peers, clock);
+    }
+
+    @Bean
+    PasswordReauthenticator passwordReauthenticator(PasswordAuthenticationProvider passwords) {
+        return new PasswordReauthenticator(passwords);
+    }
+
+    @Bean
+    PasswordPolicy passwordPolicy(PasswordEncoder encoder) {
+        return new PasswordPolicy(encoder);
+    }
+
+    @Bean
+    ApiTokenIssuer apiTokenIssuer(Engine engine, Clock clock) {
+        return new ApiTokenIssuer(engine.accounts(), clock);
+    }
+
+    @Bean
+    ApiAuthenticationManager apiAuthenticationManager(
+            AccountStore accounts,
+            PasswordAuthenticationProvider passwords,
+            SecondFactorService secondFactor,
+            Clock clock) {
+        return new ApiAuthenticationManager(accounts, passwords, secondFactor, clock);
+    }
+
+    @Bean
+    NodeTokenVerifier nodeTokenVerifier(OperatorToken token, Environment environment) {
+        return new NodeTokenVerifier(token, !environment.acceptsProfiles(Profiles.of("demo")));
     }
 }

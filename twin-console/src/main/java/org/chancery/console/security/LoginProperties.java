@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -19,6 +20,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxSessions maximum sessions per user across all nodes; a further login ends the least recently used; 0 means no
  *     limit, as in the demo, whose accounts are shared
  * @param auditInterval interval for recording logins in the ledger; failures are recorded every fifth time
+ * @param secondFactorRoles roles that need a passkey or an authenticator app, and a token for the APIs; default all
+ *     staff roles, and none in the demo
+ * @param selfRegistration whether citizens may create accounts; needs {@code chancery.mail.host}, except in the demo
  * @param provider an identity provider in addition to local accounts
  */
 @ConfigurationProperties("chancery.login")
@@ -26,9 +30,13 @@ public record LoginProperties(
         @DefaultValue("12h") Duration maxLifetime,
         @DefaultValue("5") int maxSessions,
         @DefaultValue("1m") Duration auditInterval,
+        Set<Actor.Role> secondFactorRoles,
+        @DefaultValue("true") boolean selfRegistration,
         @DefaultValue Provider provider) {
 
     public LoginProperties {
+        secondFactorRoles = Set.copyOf(
+                secondFactorRoles == null ? EnumSet.complementOf(EnumSet.of(Actor.Role.APPLICANT)) : secondFactorRoles);
         require(maxLifetime.toMinutes() >= 1, "max-lifetime must be a minute or more");
         require(maxSessions >= 0, "max-sessions must be 0 or more");
         require(auditInterval.toMillis() >= 100, "audit-interval must be 100ms or more");
@@ -43,6 +51,7 @@ public record LoginProperties(
      * @param name display name on the login page; default the issuer's host
      * @param singleSignOn whether a session at the provider is accepted without reauthentication; if so, signing out at
      *     a shared counter may have no effect
+     * @param identifierClaim the ID token claim with an identifier that the provider has verified, if any
      * @param grants mappings from claims to permissions
      */
     public record Provider(
@@ -51,6 +60,7 @@ public record LoginProperties(
             @DefaultValue("") Path clientSecretFile,
             @DefaultValue("") String name,
             @DefaultValue("false") boolean singleSignOn,
+            @DefaultValue("") String identifierClaim,
             @DefaultValue List<Grant> grants) {
 
         public Provider {

@@ -26,6 +26,12 @@ public final class LoginThrottle {
     static final int MAX_PER_NETWORK = 40;
     static final Duration WINDOW = Duration.ofMinutes(5);
 
+    /** Used instead of a network for a browser with the user's {@link DeviceCookie}. No address contains a tab. */
+    static final String OWN_DEVICE = "\tdevice";
+
+    /** Used instead of a network when a signed-in user enters their password again. */
+    static final String OWN_SESSION = "\tsession";
+
     /** Bounds the memory that invented names and addresses can consume. */
     private static final int DEFAULT_MAX_KEYS = 10_000;
 
@@ -121,7 +127,9 @@ public final class LoginThrottle {
 
     /** Returns whether this name has signed in from this network since start-up. */
     synchronized boolean isKnown(String username, String network) {
-        return known.containsKey(pairKey(normalize(username), network));
+        return network.equals(OWN_DEVICE)
+                || network.equals(OWN_SESSION)
+                || known.containsKey(pairKey(normalize(username), network));
     }
 
     private static String pairKey(String name, String network) {

@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -9,12 +10,13 @@ import java.util.UUID;
 import org.chancery.engine.LoginService.AuthMethod;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.Sha256;
 
 /**
- * A sign-in that the browser presents to any node. It is encrypted with the group key, so only nodes can read or create
- * it.
+ * A sign-in that the browser presents to any node. It is encrypted with the group key. That key is not enough to create
+ * one, because nodes accept only the {@linkplain #login() ids} of sign-ins that they know to have happened.
  *
- * @param login identifies the sign-in on all nodes
+ * @param secret a random value that is never stored on disk
  * @param account the digest of the credentials (see {@link LoginTicketService}), then a space and the passkey's id if
  *     any
  * @param lastActive the time of the user's last action, to the minute
@@ -22,7 +24,7 @@ import org.chancery.ledger.LedgerException;
  * @param federatedAccount the whole account if it is one of the {@link FederatedAccounts}, otherwise empty
  */
 record LoginTicket(
-        UUID login,
+        String secret,
         String username,
         String account,
         Instant lastActive,
@@ -33,6 +35,19 @@ record LoginTicket(
     /** Used in place of a record id when encrypting, so that tickets and record parts are not interchangeable. */
     private static final UUID CIPHER_CONTEXT =
             UUID.nameUUIDFromBytes("chancery log-in".getBytes(StandardCharsets.UTF_8));
+
+    /** Returns the id of the sign-in on all nodes: a hash of the secret and of all other fields that never change. */
+    UUID login() {
+        ByteBuffer hash = ByteBuffer.wrap(Sha256.of(String.join(
+                "\n",
+                secret,
+                username,
+                account,
+                String.valueOf(startedAt.toEpochMilli()),
+                method.name(),
+                federatedAccount)));
+        return new UUID(hash.getLong(), hash.getLong());
+    }
 
     /** Returns the digest of the account's credentials at login time. */
     String credentialStamp() {
@@ -47,7 +62,7 @@ record LoginTicket(
     String encrypt(GroupCipher cipher) {
         String text = String.join(
                 "\n",
-                login.toString(),
+                secret,
                 String.valueOf(lastActive.toEpochMilli()),
                 account,
                 username,
@@ -75,7 +90,7 @@ record LoginTicket(
                     cipher.decrypt(CIPHER_CONTEXT, Base64.getUrlDecoder().decode(encrypted)), StandardCharsets.UTF_8);
             String[] parts = text.split("\n", 7);
             return Optional.of(new LoginTicket(
-                    UUID.fromString(parts[0]),
+                    parts[0],
                     parts[3],
                     parts[2],
                     Instant.ofEpochMilli(Long.parseLong(parts[1])),

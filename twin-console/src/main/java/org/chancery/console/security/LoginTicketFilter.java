@@ -12,9 +12,9 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.account.UserAccount;
 import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.PasskeyUse;
+import org.chancery.engine.UserAccount;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseCookie;
@@ -128,6 +128,7 @@ public final class LoginTicketFilter extends OncePerRequestFilter implements Log
         endPreviousLogin(request);
         LoginTicket ticket = tickets.issue(person, use.map(PasskeyUse::passkey));
         journal.recordLogin(person, ClientNetwork.of(request), ticket.login(), use);
+        DeviceCookie.issue(person.account(), request, response);
         storeTicket(ticket, person, request, response);
         enforceSessionLimit(ticket, person);
     }
@@ -148,7 +149,7 @@ public final class LoginTicketFilter extends OncePerRequestFilter implements Log
             LoginTicket ticket, UserAccount account, HttpServletRequest request, HttpServletResponse response) {
         CurrentUser person = new CurrentUser(account, ticket.method());
         createSession(person, request, response);
-        storeTicket(tickets.renew(ticket), person, request, response);
+        storeTicket(tickets.announce(tickets.renew(ticket)), person, request, response);
         enforceSessionLimit(ticket, person);
         readBarrier.run();
     }

@@ -3,11 +3,14 @@ package org.chancery.console.security;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.account.UserAccount;
+import org.chancery.engine.AesGcm;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.UserAccount;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Sha256;
 
@@ -28,7 +31,7 @@ final class LoginTicketService {
     private final GroupCipher cipher;
     private final AccountStore accounts;
     private final FederatedIdentityResolver identities;
-    private final LoginRevocationList revocations;
+    private final LoginStatusTracker logins;
     private final Clock clock;
     private final Limits limits;
     private final boolean demo;
@@ -44,14 +47,14 @@ final class LoginTicketService {
             GroupCipher cipher,
             AccountStore accounts,
             FederatedAccounts federatedAccounts,
-            LoginRevocationList revocations,
+            LoginStatusTracker logins,
             Clock clock,
             Limits limits,
             boolean demo) {
         this.cipher = cipher;
         this.accounts = accounts;
-        this.identities = new FederatedIdentityResolver(federatedAccounts, accounts, demo);
-        this.revocations = revocations;
+        this.identities = new FederatedIdentityResolver(federatedAccounts, accounts);
+        this.logins = logins;
         this.clock = clock;
         this.limits = limits;
         this.demo = demo;
@@ -74,15 +77,22 @@ final class LoginTicketService {
         UserAccount account = person.account();
         Instant now = clock.instant();
         String federatedAccount = FederatedAccounts.isFederated(person) ? FederatedAccounts.toJson(account) : "";
-        String stamp = credentialStamp(account) + passkey.map(id -> " " + id).orElse("");
-        return new LoginTicket(
-                UUID.randomUUID(), account.username(), stamp, now, now, person.loginMethod(), federatedAccount);
+        String stamp = sessionStamp(account) + passkey.map(id -> " " + id).orElse("");
+        String secret = HexFormat.of().formatHex(AesGcm.randomBytes(16));
+        return announce(
+                new LoginTicket(secret, account.username(), stamp, now, now, person.loginMethod(), federatedAccount));
+    }
+
+    /** Makes the ticket usable on all reachable nodes, including those that have restarted since it was issued. */
+    LoginTicket announce(LoginTicket ticket) {
+        logins.announce(ticket.login());
+        return ticket;
     }
 
     /** Returns a copy whose last activity time is now. */
     LoginTicket renew(LoginTicket last) {
         return new LoginTicket(
-                last.login(),
+                last.secret(),
                 last.username(),
                 last.account(),
                 clock.instant(),
@@ -106,21 +116,23 @@ final class LoginTicketService {
 
     /** @return whether the login was not already revoked on this node */
     boolean revoke(UUID login) {
-        return revocations.revoke(login);
+        return logins.revoke(login);
     }
 
     boolean isRevoked(UUID login) {
-        return revocations.contains(login);
+        return logins.isRevoked(login);
     }
 
     /** Returns whether the ticket's session must be closed, even if page heartbeats have kept it alive. */
     boolean isExpired(LoginTicket ticket) {
-        return isRevoked(ticket.login()) || isTimedOut(ticket, limits.idle().plus(RENEWAL_INTERVAL));
+        return isRevoked(ticket.login())
+                || isTimedOut(ticket, limits.idle().plus(RENEWAL_INTERVAL))
+                || findUnchangedOwner(ticket).isEmpty();
     }
 
     /** Checks the ledger for a revocation that this node missed, but only when a renewal is due. */
     boolean hasMissedRevocation(LoginTicket ticket) {
-        return ticket.lastActive().plus(RENEWAL_INTERVAL).isBefore(clock.instant()) && revocations.isRevoked(ticket);
+        return ticket.lastActive().plus(RENEWAL_INTERVAL).isBefore(clock.instant()) && logins.isRevoked(ticket);
     }
 
     private boolean isTimedOut(LoginTicket ticket, Duration idle) {
@@ -133,26 +145,39 @@ final class LoginTicketService {
     Optional<UserAccount> authenticate(LoginTicket ticket) {
         boolean unexpired = !isTimedOut(ticket, limits.idle())
                 && ticket.lastActive().isBefore(clock.instant().plus(MAX_CLOCK_SKEW));
-        return unexpired && !revocations.isRevoked(ticket)
-                ? findOwner(ticket).filter(account -> matchesStamp(account, ticket.credentialStamp()))
+        return unexpired && logins.hasStarted(ticket) && !logins.isRevoked(ticket)
+                ? findUnchangedOwner(ticket)
                 : Optional.empty();
     }
 
-    /** Returns the ticket's account regardless of validity, or empty if it no longer exists. */
-    Optional<UserAccount> findOwner(LoginTicket ticket) {
-        return ticket.federatedAccount().isEmpty()
-                ? accounts.findByUsername(ticket.username())
-                : Optional.of(FederatedAccounts.fromJson(ticket.federatedAccount()))
-                        .filter(identities::isValid);
+    private Optional<UserAccount> findUnchangedOwner(LoginTicket ticket) {
+        return findOwner(ticket)
+                .filter(account -> account.enabled() && sessionStamp(account).equals(ticket.credentialStamp()));
     }
 
-    /** Returns whether a ticket or passkey issued with this stamp is still valid for the account. */
+    /** Returns the ticket's account regardless of validity, or empty if it no longer exists or cannot be read. */
+    Optional<UserAccount> findOwner(LoginTicket ticket) {
+        try {
+            return ticket.federatedAccount().isEmpty()
+                    ? accounts.findByUsername(ticket.username())
+                    : Optional.of(FederatedAccounts.fromJson(ticket.federatedAccount()))
+                            .filter(identities::isValid);
+        } catch (EngineException unavailable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether a passkey issued with this stamp is still valid for the account. */
     boolean matchesStamp(UserAccount account, String stamp) {
-        return (demo || !account.demo()) && credentialStamp(account).equals(stamp);
+        return account.enabled() && credentialStamp(account).equals(stamp);
     }
 
     /** Includes the demo flag, so that logins with the public demo password are invalid outside demo mode. */
     String credentialStamp(UserAccount account) {
         return Sha256.base64Url((demo ? "demo " : "") + account.passwordHash());
+    }
+
+    private String sessionStamp(UserAccount account) {
+        return Sha256.base64Url(credentialStamp(account) + " " + account.personId() + " " + account.generation());
     }
 }

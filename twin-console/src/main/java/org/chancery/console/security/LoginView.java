@@ -1,6 +1,7 @@
 package org.chancery.console.security;
 
 import com.vaadin.flow.component.AttachEvent;
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -54,6 +55,13 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         NO_GRANT
     }
 
+    /** The reason why another page has sent the user here. */
+    public enum LoginNotice {
+        PASSWORD_SET,
+        REGISTERED,
+        ACCOUNT_CLOSED
+    }
+
     public LoginView(
             Environment environment, LoginProperties settings, PasskeyService passkeys, List<ConsoleModule> modules) {
         super("login.title");
@@ -62,7 +70,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         form.setAction("login");
         form.setForgotPasswordButtonVisible(false);
         form.setI18n(i18n("login.wrong.title", t("login.wrong.text")));
-        add(new H1(t("login.title")), errorArea, form, alternativeMethods(settings.provider()));
+        add(new H1(t("login.title")), errorArea, form, accountLinks(settings), alternativeMethods(settings.provider()));
         add(Widgets.styled(new Paragraph(new Anchor("verify", t("login.verify"))), "hint"));
         modules.stream()
                 .flatMap(module -> module.publicLinks().stream())
@@ -77,6 +85,19 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
     static void redirectWithError(LoginError error, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         response.sendRedirect(request.getContextPath() + "/login?trouble=" + error);
+    }
+
+    /** Opens the login page from another view. */
+    public static void openWith(LoginNotice notice) {
+        UI.getCurrent().getPage().setLocation("login?done=" + notice);
+    }
+
+    private Div accountLinks(LoginProperties settings) {
+        Div links = Widgets.box("account-links", new Anchor("recover", t("recover.link")));
+        if (settings.selfRegistration()) {
+            links.add(new Anchor("register", t("register.title")));
+        }
+        return links;
     }
 
     private void showError(LoginError error) {
@@ -124,6 +145,12 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         Stream.of(LoginError.values())
                 .filter(error -> parameters.getOrDefault("trouble", List.of()).contains(error.name()))
                 .forEach(this::showError);
+        Stream.of(LoginNotice.values())
+                .filter(notice -> parameters.getOrDefault("done", List.of()).contains(notice.name()))
+                .forEach(notice -> {
+                    errorArea.removeAll();
+                    errorArea.add(MessageBanner.done(t("login.done." + notice), ""));
+                });
         form.setError(Stream.of("error", "locked", "busy").anyMatch(parameters::containsKey));
         if (parameters.containsKey("locked")) {
             form.setI18n(i18n("login.locked.title", lockoutMessage(parameters)));
@@ -148,7 +175,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         LoginI18n texts = LoginI18n.createDefault();
         LoginI18n.Form labels = texts.getForm();
         labels.setTitle("");
-        labels.setUsername(t("login.username"));
+        labels.setUsername(t("users.username"));
         labels.setPassword(t("login.password"));
         labels.setSubmit(t("login.submit"));
         texts.setForm(labels);

@@ -12,17 +12,18 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
-import org.chancery.console.account.UserAccount;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
 import org.chancery.engine.LoginService.Passkey;
+import org.chancery.engine.UserAccount;
 
 /**
  * Manages the user's passkeys. Adding one requires the password, so that an unlocked screen is not enough to gain
@@ -38,7 +39,7 @@ class PasskeyPanel extends Section {
     private final transient ErrorMessages errors;
     private final transient DateTimeFormats time;
     private final transient UserAccount account = CurrentUser.get().account();
-    private final Div feedback = new Div();
+    private final FeedbackArea feedback = new FeedbackArea();
     private final Div list = new Div();
     private final LabelledField name;
     private final LabelledField password;
@@ -57,7 +58,7 @@ class PasskeyPanel extends Section {
                 "passkey-name", getTranslation("passkeys.name"), getTranslation("passkeys.name.hint"));
         password = LabelledField.password("passkey-password", getTranslation("passkeys.password"));
         NativeButton add = new ActionButton(getTranslation("passkeys.add"), this::startRegistration).primary();
-        feedback.getElement().setAttribute("tabindex", "-1");
+
         add(new H2(getTranslation("passkeys.title")), new Paragraph(getTranslation("passkeys.text")), feedback, list);
         add(new H3(getTranslation("passkeys.new")), name, password, add);
         refresh();
@@ -96,14 +97,14 @@ class PasskeyPanel extends Section {
         password.clear();
         feedback.removeAll();
         if (passkeyName.isEmpty() || passkeyName.length() > LoginService.MAX_NAME_LENGTH) {
-            showBanner(errorBanner(getTranslation("passkeys.name.wrong", LoginService.MAX_NAME_LENGTH)));
+            feedback.show(errorBanner(getTranslation("passkeys.name.wrong", LoginService.MAX_NAME_LENGTH)));
         } else if (!reauthenticator.verify(enteredPassword)) {
-            showBanner(errorBanner(getTranslation("passkeys.password.wrong")));
+            feedback.show(errorBanner(getTranslation("passkeys.password.wrong")));
         } else {
             try {
                 requestCredential(passkeyName);
             } catch (EngineException error) {
-                showBanner(errors.banner(error, getLocale()));
+                feedback.show(errors.banner(error, getLocale()));
             }
         }
     }
@@ -117,7 +118,7 @@ class PasskeyPanel extends Section {
                 .then(
                         String.class,
                         response -> execute(() -> completeRegistration(passkeyName, challenge, response)),
-                        failure -> showBanner(errorBanner(getTranslation(
+                        failure -> feedback.show(errorBanner(getTranslation(
                                 failure.contains("InvalidStateError") ? "passkeys.has-one" : "passkeys.not-made"))));
     }
 
@@ -140,20 +141,14 @@ class PasskeyPanel extends Section {
 
     private void execute(Supplier<MessageBanner> action) {
         try {
-            showBanner(action.get());
+            feedback.show(action.get());
         } catch (EngineException error) {
-            showBanner(errors.banner(error, getLocale()));
+            feedback.show(errors.banner(error, getLocale()));
         }
         refresh();
     }
 
     private MessageBanner errorBanner(String text) {
         return MessageBanner.problem(getTranslation("passkeys.not-added"), text);
-    }
-
-    private void showBanner(MessageBanner banner) {
-        feedback.removeAll();
-        feedback.add(banner);
-        feedback.getElement().callJsFunction("focus");
     }
 }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
 import org.chancery.console.security.LoginSessionRegistry.ActiveLogin;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
 import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.Passkey;
 import org.chancery.engine.LoginService.PasskeyUse;
+import org.chancery.engine.UserAccount;
 import org.chancery.ledger.Sha256;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.json.JsonMapper;
@@ -144,6 +144,10 @@ public final class PasskeyService {
 
     List<Passkey> findByAccount(UserAccount account) {
         return logins.passkeys(account.actor());
+    }
+
+    boolean hasValidPasskey(UserAccount account) {
+        return findByAccount(account).stream().anyMatch(passkey -> isValid(passkey, account));
     }
 
     /**

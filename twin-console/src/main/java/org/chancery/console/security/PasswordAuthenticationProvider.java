@@ -1,12 +1,18 @@
 package org.chancery.console.security;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.account.UserAccount;
+import org.chancery.engine.AesGcm;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.UserAccount;
+import org.chancery.ledger.Sha256;
 import org.springframework.security.authentication.AuthenticationProvider;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.authentication.LockedException;
@@ -16,8 +22,8 @@ import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /**
- * Authenticates by user name and password, for both the login form and HTTP Basic. Outside the demo profile, demo
- * accounts and the public demo password are rejected.
+ * Authenticates by user name and password, for both the login form and HTTP Basic. Outside the demo profile, the
+ * public demo password is rejected.
  */
 public final class PasswordAuthenticationProvider implements AuthenticationProvider {
 
@@ -34,6 +40,12 @@ public final class PasswordAuthenticationProvider implements AuthenticationProvi
     private final Semaphore knownClientPermits = new Semaphore(2, true);
 
     private final Duration timeout;
+    private final byte[] cacheKey = AesGcm.randomBytes(32);
+    private final Cache<ByteBuffer, Boolean> verified = Caffeine.newBuilder()
+            .maximumSize(10_000)
+            .expireAfterWrite(Duration.ofMinutes(5))
+            .executor(Runnable::run)
+            .build();
 
     /** @param demo whether the demo profile is active */
     public PasswordAuthenticationProvider(
@@ -52,7 +64,7 @@ public final class PasswordAuthenticationProvider implements AuthenticationProvi
         this.dummyHash = encoder.encode("nobody");
     }
 
-    /** Thrown if too many checks are running; the attempt was neither checked nor counted. */
+    /** Thrown if too many checks are running or accounts cannot be read; the attempt was neither checked nor counted. */
     static final class BusyException extends AuthenticationException {
 
         BusyException() {
@@ -82,23 +94,62 @@ public final class PasswordAuthenticationProvider implements AuthenticationProvi
      */
     @Override
     public Authentication authenticate(Authentication attempt) {
-        String username = attempt.getName();
-        String network = ClientNetwork.of(attempt);
+        Optional<UserAccount> account = findAccount(attempt.getName());
+        boolean ownDevice = attempt.getDetails() instanceof DeviceCookie cookie
+                && account.filter(cookie::belongsTo).isPresent();
+        String network = ownDevice ? LoginThrottle.OWN_DEVICE : ClientNetwork.of(attempt);
+        CurrentUser person =
+                new CurrentUser(verify(attempt.getName(), account, String.valueOf(attempt.getCredentials()), network));
+        return UsernamePasswordAuthenticationToken.authenticated(person, null, person.getAuthorities());
+    }
+
+    /** Like {@link #authenticate}, but hashes a password only once in five minutes. API clients send it with every request. */
+    UserAccount verifyCached(String username, String password, String network) {
+        throwIfBlocked(throttle.findBlock(username, network));
+        Optional<UserAccount> account = findAccount(username);
+        String hash = account.map(UserAccount::passwordHash).orElse("");
+        ByteBuffer digest =
+                ByteBuffer.wrap(Sha256.hmac(cacheKey, String.join("\n", network, hash, username, password)));
+        if (account.isPresent() && verified.getIfPresent(digest) != null) {
+            return account.get();
+        }
+        UserAccount confirmed = verify(username, account, password, network);
+        verified.put(digest, true);
+        return confirmed;
+    }
+
+    /** Checks the password of a user who is signed in. */
+    void verifyAgain(String username, String password) {
+        verify(username, findAccount(username), password, LoginThrottle.OWN_SESSION);
+    }
+
+    private Optional<UserAccount> findAccount(String username) {
+        try {
+            return accounts.findByUsername(username)
+                    .filter(account ->
+                            account.enabled() && !account.passwordHash().isEmpty());
+        } catch (EngineException unavailable) {
+            throw new BusyException();
+        }
+    }
+
+    private UserAccount verify(String username, Optional<UserAccount> account, String password, String network) {
         throwIfBlocked(throttle.findBlock(username, network));
         Semaphore permits = throttle.isKnown(username, network) ? knownClientPermits : unknownClientPermits;
         acquire(permits);
-        UserAccount account;
         try {
-            throwIfBlocked(throttle.registerAttempt(
-                    username, network)); // count first, so that parallel attempts cannot exceed the limit
-            account = match(username, String.valueOf(attempt.getCredentials()))
-                    .orElseThrow(() -> new BadCredentialsException("wrong name or password"));
+            // Count first, so that parallel attempts cannot exceed the limit.
+            throwIfBlocked(throttle.registerAttempt(username, network));
+            boolean correct = encoder.matches(
+                    password, account.map(UserAccount::passwordHash).orElse(dummyHash));
+            if (!correct || account.isEmpty() || !demo && password.equals(DemoAccounts.PASSWORD)) {
+                throw new BadCredentialsException("wrong name or password");
+            }
         } finally {
             permits.release();
         }
         throttle.recordSuccess(username, network);
-        CurrentUser person = new CurrentUser(account);
-        return UsernamePasswordAuthenticationToken.authenticated(person, null, person.getAuthorities());
+        return account.get();
     }
 
     private static void throwIfBlocked(Optional<LoginThrottle.Block> found) {
@@ -116,18 +167,6 @@ public final class PasswordAuthenticationProvider implements AuthenticationProvi
             Thread.currentThread().interrupt();
             throw new BusyException();
         }
-    }
-
-    private Optional<UserAccount> match(String username, String password) {
-        Optional<UserAccount> account = accounts.findByUsername(username);
-        boolean correct =
-                encoder.matches(password, account.map(UserAccount::passwordHash).orElse(dummyHash));
-        return account.filter(found -> correct && canSignIn(found, password));
-    }
-
-    /** Outside the demo, rejects demo accounts and any account that uses the published demo password. */
-    private boolean canSignIn(UserAccount account, String password) {
-        return demo || !(account.demo() || password.equals(DemoAccounts.PASSWORD));
     }
 
     @Override

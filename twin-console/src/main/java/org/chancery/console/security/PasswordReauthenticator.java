@@ -1,8 +1,8 @@
 package org.chancery.console.security;
 
+import java.util.Map;
 import org.chancery.console.account.CurrentUser;
-import org.springframework.security.authentication.AuthenticationManager;
-import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.chancery.engine.EngineException;
 import org.springframework.security.core.AuthenticationException;
 
 /**
@@ -11,21 +11,26 @@ import org.springframework.security.core.AuthenticationException;
  */
 public final class PasswordReauthenticator {
 
-    private final AuthenticationManager passwords;
+    private final PasswordAuthenticationProvider passwords;
 
-    public PasswordReauthenticator(AuthenticationManager passwords) {
+    public PasswordReauthenticator(PasswordAuthenticationProvider passwords) {
         this.passwords = passwords;
     }
 
     /** Returns whether the password is the current user's. Failures count towards the login throttle. */
     public boolean verify(String password) {
         try {
-            return passwords
-                    .authenticate(UsernamePasswordAuthenticationToken.unauthenticated(
-                            CurrentUser.get().account().username(), password))
-                    .isAuthenticated();
+            passwords.verifyAgain(CurrentUser.get().account().username(), password);
+            return true;
         } catch (AuthenticationException wrong) {
             return false;
+        }
+    }
+
+    /** @throws EngineException.InvalidInput for the field {@code current}, unless the password is the current user's */
+    public void require(String password) {
+        if (!verify(password)) {
+            throw new EngineException.InvalidInput("current", "password.wrong", Map.of());
         }
     }
 }

@@ -22,13 +22,13 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 import org.springframework.http.HttpMethod;
-import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.authentication.ProviderManager;
 import org.springframework.security.config.ObjectPostProcessor;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
 import org.springframework.security.config.annotation.web.configurers.AuthorizeHttpRequestsConfigurer;
 import org.springframework.security.config.annotation.web.configurers.HeadersConfigurer;
+import org.springframework.security.config.annotation.web.configurers.HttpBasicConfigurer;
 import org.springframework.security.config.annotation.web.configurers.SessionManagementConfigurer;
 import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.core.AuthenticationException;
@@ -78,20 +78,21 @@ public class SecurityConfiguration {
     }
 
     @Bean
-    AuthenticationManager authenticationManager(
+    PasswordAuthenticationProvider passwordAuthenticationProvider(
             AccountStore accounts, PasswordEncoder encoder, LoginThrottle throttle, Environment environment) {
         boolean demo = environment.acceptsProfiles(Profiles.of("demo"));
-        return new ProviderManager(new PasswordAuthenticationProvider(accounts, encoder, throttle, demo));
+        return new PasswordAuthenticationProvider(accounts, encoder, throttle, demo);
     }
 
     /**
-     * Stateless HTTP Basic for workers and tools. Browsers resend such credentials automatically, so cross-site
+     * Stateless tokens and HTTP Basic for workers and tools. Browsers resend such credentials automatically, so cross-site
      * requests are rejected first.
      */
     @Bean
     @Order(1)
     SecurityFilterChain apiFilterChain(
             HttpSecurity http,
+            ApiAuthenticationManager credentials,
             MessageBundles texts,
             FailedLoginRecorder failed,
             LoginAuditBuffer auditBuffer,
@@ -109,6 +110,8 @@ public class SecurityConfiguration {
                                     rules.requestMatchers(HttpMethod.GET, path).permitAll());
                     rules.anyRequest().authenticated();
                 })
+                .authenticationManager(credentials)
+                .httpBasic(SecurityConfiguration::acceptBearerTokens)
                 .httpBasic(basic -> basic.authenticationEntryPoint((request, response, reason) -> {
                     failed.record(AuthMethod.PROGRAM, reason, request);
                     entryPoint.commence(request, response, reason);
@@ -128,6 +131,16 @@ public class SecurityConfiguration {
                             caller.account().personId(), ClientNetwork.of(request.getRemoteAddr())));
             chain.doFilter(request, response);
         };
+    }
+
+    private static void acceptBearerTokens(HttpBasicConfigurer<HttpSecurity> basic) {
+        basic.addObjectPostProcessor(new ObjectPostProcessor<BasicAuthenticationFilter>() {
+            @Override
+            public <T extends BasicAuthenticationFilter> T postProcess(T filter) {
+                filter.setAuthenticationConverter(ApiAuthenticationManager::readCredentials);
+                return filter;
+            }
+        });
     }
 
     /** Public resources for verifying the log. */
@@ -166,6 +179,8 @@ public class SecurityConfiguration {
             LoginTicketService tickets,
             LoginSessionRegistry sessionRegistry,
             PasskeyService passkeys,
+            PasswordAuthenticationProvider passwords,
+            SecondFactorService secondFactor,
             FailedLoginRecorder failed,
             Engine engine,
             Clock clock)
@@ -177,6 +192,9 @@ public class SecurityConfiguration {
         Optional<OidcLoginFilter> provider = Optional.of(settings.provider())
                 .filter(LoginProperties.Provider::isConfigured)
                 .map(set -> new OidcLoginFilter(set, tickets.identities(), ticketFilter, auditBuffer, clock));
+        SecondFactorLoginFilter secondStep = new SecondFactorLoginFilter(secondFactor, ticketFilter);
+        http.authenticationManager(secondStep.guard(new ProviderManager(passwords)))
+                .addFilterBefore(secondStep, CsrfFilter.class);
         provider.ifPresent(door -> http.addFilterBefore(door, CsrfFilter.class));
         return http.addFilterBefore(ticketFilter, AnonymousAuthenticationFilter.class)
                 .addFilterBefore(new PasskeyLoginFilter(passkeys, ticketFilter, auditBuffer), CsrfFilter.class)
@@ -188,6 +206,7 @@ public class SecurityConfiguration {
                             .anyRequest(AuthorizeHttpRequestsConfigurer.AuthorizedUrl::authenticated);
                     provider.map(OidcLoginFilter::logoutHandler).ifPresent(console::logoutSuccessHandler);
                 })
+                .formLogin(form -> form.authenticationDetailsSource(DeviceCookie::new))
                 .formLogin(form -> form.failureHandler((request, response, reason) -> {
                     failed.record(AuthMethod.PASSWORD, reason, request);
                     redirectOnFailure(request, response, reason);
@@ -247,6 +266,10 @@ public class SecurityConfiguration {
     private static void redirectOnFailure(
             HttpServletRequest request, HttpServletResponse response, AuthenticationException reason)
             throws IOException {
+        if (reason instanceof SecondFactorLoginFilter.SecondFactorRequiredException required) {
+            required.redirect(request, response);
+            return;
+        }
         String query = switch (reason) {
             case PasswordAuthenticationProvider.BlockedException blocked ->
                 "locked=" + blocked.block().scope().name().toLowerCase(Locale.ROOT) + "&minutes="

@@ -12,7 +12,7 @@ import java.util.Optional;
  * Counts events per key within a sliding window. Expired events are dropped, and the least recently counted keys are
  * evicted beyond a limit, so that invented keys cannot exhaust memory. Not thread-safe.
  */
-final class SlidingWindowCounter {
+public final class SlidingWindowCounter {
 
     private final int limit;
     private final Duration window;
@@ -25,14 +25,14 @@ final class SlidingWindowCounter {
      * @param limit maximum events per key within the window
      * @param maxKeys maximum number of tracked keys
      */
-    SlidingWindowCounter(int limit, Duration window, int maxKeys) {
+    public SlidingWindowCounter(int limit, Duration window, int maxKeys) {
         this.limit = limit;
         this.window = window;
         this.maxKeys = maxKeys;
     }
 
     /** Returns the time until the key is below its limit, or empty if it already is. */
-    Optional<Duration> retryAfter(String key, Instant now) {
+    public Optional<Duration> retryAfter(String key, Instant now) {
         Deque<Instant> times = events.get(key);
         if (times == null) {
             return Optional.empty();
@@ -46,7 +46,7 @@ final class SlidingWindowCounter {
                 : Optional.of(Duration.between(now, times.peekFirst().plus(window)));
     }
 
-    void increment(String key, Instant now) {
+    public void increment(String key, Instant now) {
         Deque<Instant> times = events.getOrDefault(key, new ArrayDeque<>());
         evictExpired(times, now);
         times.addLast(now);

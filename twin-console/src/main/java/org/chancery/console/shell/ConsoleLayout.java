@@ -13,10 +13,10 @@ import jakarta.annotation.security.PermitAll;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
-import org.chancery.console.account.UserAccount;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.UserAccount;
 
 /** The console's layout: the header, role-based navigation and the ledger's write status. */
 @Layout
@@ -38,7 +38,8 @@ public class ConsoleLayout extends AppLayout {
         toggle.setAriaLabel(getTranslation("nav.toggle"));
         Div right = new Div(new LedgerStatusChip(shards, live), new PreferenceControls(), logoutButton(account));
         right.addClassName("masthead-right");
-        if (account.roles().contains(Role.AUDITOR) || account.roles().contains(Role.ADMINISTRATOR)) {
+        if (account.access().roles().contains(Role.AUDITOR)
+                || account.access().roles().contains(Role.ADMINISTRATOR)) {
             right.addComponentAsFirst(new IntegrityAlertLink(shards, live));
         }
         modules.forEach(module -> module.headerItems(account.actor()).forEach(right::addComponentAsFirst));
@@ -49,7 +50,7 @@ public class ConsoleLayout extends AppLayout {
                 right);
         KeyboardShortcutsDialog help = new KeyboardShortcutsDialog();
         addToNavbar(help); // not in the drawer, which would hide it when closed
-        NavigationMenu navigation = new NavigationMenu(account.roles(), modules)
+        NavigationMenu navigation = new NavigationMenu(account.access().roles(), modules)
                 .withBadge(
                         "mentions",
                         () -> new UnreadCountBadge(engine.documents()::unreadMentions, "papers.mentions.unread", live));
@@ -80,10 +81,10 @@ public class ConsoleLayout extends AppLayout {
     }
 
     private String roleLabel(UserAccount account) {
-        if (!account.groups().isEmpty()) {
-            return getTranslation("org." + account.organisation());
+        if (!account.access().groups().isEmpty()) {
+            return Widgets.departmentName(this, account.access().organisation());
         }
-        return account.roles().stream()
+        return account.access().roles().stream()
                 .map(role -> getTranslation("role." + role))
                 .sorted()
                 .reduce((one, other) -> one + " · " + other)

@@ -21,6 +21,6 @@ public class HomeView extends Div implements BeforeEnterObserver {
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        event.forwardTo(NavigationMenu.homePath(CurrentUser.get().account().roles(), modules));
+        event.forwardTo(NavigationMenu.homePath(CurrentUser.actor().roles(), modules));
     }
 }

@@ -42,4 +42,8 @@ public class HtmlCheckboxGroup extends HtmlContainer {
                 .filter(value -> boxes.get(value).getProperty("checked", false))
                 .toList();
     }
+
+    public void select(String value) {
+        boxes.get(value).setProperty("checked", true);
+    }
 }

@@ -71,6 +71,27 @@ public class LabelledField extends Div {
         return new LabelledField(id, label, "", input);
     }
 
+    /** Creates a field for choosing a password. */
+    public static LabelledField newPassword(String id, String label, String hint) {
+        return new LabelledField(id, label, hint, new Element("input").setAttribute("type", "password"))
+                .with("autocomplete", "new-password");
+    }
+
+    /** Creates a field for a numeric one-time code. */
+    public static LabelledField code(String id, String label, String hint) {
+        return textInput(id, label, hint).with("autocomplete", "one-time-code").with("inputmode", "numeric");
+    }
+
+    /** Sets an attribute of the input element. */
+    public LabelledField with(String attribute, String value) {
+        input.setAttribute(attribute, value);
+        return this;
+    }
+
+    boolean isPassword() {
+        return "password".equals(input.getAttribute("type"));
+    }
+
     /** @param placeholder the label of the empty option */
     public static LabelledField select(String id, String label, String placeholder, List<String> values) {
         return select(id, label, placeholder, values, value -> value);
@@ -93,7 +114,8 @@ public class LabelledField extends Div {
     }
 
     public String value() {
-        return input.getProperty("value", "").strip();
+        String value = input.getProperty("value", "");
+        return isPassword() ? value : value.strip();
     }
 
     public void setValue(String value) {

@@ -46,6 +46,7 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
             item("nav.erasures", "erasures", Group.WORK, "erase", DATA_OFFICER),
             item("nav.substitutions", "substitutions", Group.PERSONAL, "move", CLERK, SUPERVISOR, ADMINISTRATOR),
             item("nav.organisation", "organisation", Group.SUPERVISION, "people", SUPERVISOR, AUDITOR, ADMINISTRATOR),
+            item("users.title", "users", Group.SUPERVISION, "key", ADMINISTRATOR),
             item("nav.deadlines", "deadlines", Group.SUPERVISION, "clock", SUPERVISOR),
             item("incidents.title", "incidents", Group.PROCESSES, "repair", PROCESS_OPERATOR, ADMINISTRATOR),
             item("versions.title", "versions", Group.PROCESSES, "move", PROCESS_OPERATOR, ADMINISTRATOR),
@@ -59,7 +60,8 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
             item("nav.nodes", "nodes", Group.TRUST, "nodes", AUDITOR, ADMINISTRATOR),
             item("nav.shards", "shards", Group.TRUST, "layers", ADMINISTRATOR),
             item("nav.account", "account", Group.PERSONAL, "key", Role.values()),
-            item("nav.verify", "verify", Group.TRUST, "receipt", Role.values()));
+            item("nav.verify", "verify", Group.TRUST, "receipt", Role.values()),
+            item("identity.title", "identity-check", Group.TRUST, "people", CLERK));
 
     /** The default start page for each role. The first entry that matches one of the user's roles applies. */
     static final List<Map.Entry<Role, String>> HOMES = List.of(

@@ -58,4 +58,10 @@ public final class Widgets {
         link.setRouterIgnore(true);
         return link;
     }
+
+    /** Returns a department's name in the user's language, or its code if it has no name. */
+    public static String departmentName(Component view, String code) {
+        String name = view.getTranslation("org." + code);
+        return name.equals("org." + code) ? code : name;
+    }
 }

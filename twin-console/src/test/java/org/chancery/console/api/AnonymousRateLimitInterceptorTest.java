@@ -6,7 +6,6 @@ import static org.springframework.test.web.servlet.setup.MockMvcBuilders.webAppC
 
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +17,7 @@ import java.util.function.Function;
 import org.chancery.console.FakeShardRegistry;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.account.InMemoryAccountStore;
 import org.chancery.console.security.DemoAccounts;
 import org.chancery.console.security.LoginThrottle;
 import org.chancery.console.security.PasswordAuthenticationProvider;
@@ -33,7 +33,6 @@ import org.chancery.ledger.TreeHead;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.AnnotatedBeanDefinitionReader;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -55,9 +54,6 @@ class AnonymousRateLimitInterceptorTest {
     @EnableWebMvc
     static class Web {}
 
-    @TempDir
-    Path data;
-
     private Instant now = Instant.parse("2026-11-23T01:00:00Z");
     private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
     private final GenericWebApplicationContext context = new GenericWebApplicationContext(new MockServletContext());
@@ -75,7 +71,7 @@ class AnonymousRateLimitInterceptorTest {
                 ErrorMessages.class,
                 () -> new ErrorMessages(
                         context.getBean(MessageBundles.class),
-                        new DisplayNameResolver(new AccountStore(data), person -> false),
+                        new DisplayNameResolver(new InMemoryAccountStore(), person -> false),
                         new DateTimeFormats(ZoneOffset.UTC)));
         context.registerBean(AnonymousRateLimiter.class, () -> new AnonymousRateLimiter(3, 6, clock));
         new AnnotatedBeanDefinitionReader(context)
@@ -172,8 +168,7 @@ class AnonymousRateLimitInterceptorTest {
         for (int i = 0; i < 10; i++) {
             status("192.0.2.1");
         }
-        AccountStore accounts = new AccountStore(data);
-        DemoAccounts.createMissing(accounts, ENCODER);
+        AccountStore accounts = new InMemoryAccountStore(DemoAccounts.accounts(ENCODER));
         PasswordAuthenticationProvider check =
                 new PasswordAuthenticationProvider(accounts, ENCODER, new LoginThrottle(clock), true);
         SecurityContextHolder.getContext()

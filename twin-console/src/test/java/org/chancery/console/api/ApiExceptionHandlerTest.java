@@ -7,14 +7,13 @@ import static org.springframework.test.web.servlet.setup.MockMvcBuilders.standal
 import com.jayway.jsonpath.JsonPath;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.chancery.console.FakeShardRegistry;
-import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.account.InMemoryAccountStore;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
@@ -25,7 +24,6 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.http.HttpHeaders;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
@@ -40,15 +38,12 @@ class ApiExceptionHandlerTest {
     private final MessageBundles texts =
             new MessageBundles(List.of("org.chancery.console.messages", "org.chancery.engine.messages"));
 
-    @TempDir
-    static Path noAccounts;
-
     private final MockMvc web = standaloneSetup(new CaseController(engine, FakeShardRegistry.only(engine)))
             .setControllerAdvice(new ApiExceptionHandler(
                     texts,
                     new ErrorMessages(
                             texts,
-                            new DisplayNameResolver(new AccountStore(noAccounts), person -> false),
+                            new DisplayNameResolver(new InMemoryAccountStore(), person -> false),
                             new DateTimeFormats(ZoneId.of("Asia/Shanghai")))))
             .build();
 

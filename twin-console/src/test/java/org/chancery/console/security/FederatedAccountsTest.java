@@ -3,19 +3,16 @@ package org.chancery.console.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
+import org.chancery.console.account.InMemoryAccountStore;
 import org.chancery.console.security.LoginProperties.Grant;
 import org.chancery.console.security.LoginProperties.Provider;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.UserAccount;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the mapping of identity provider claims to accounts. */
 class FederatedAccountsTest {
@@ -33,7 +30,8 @@ class FederatedAccountsTest {
     }
 
     private static FederatedAccounts forIssuer(String issuer, Grant... grants) {
-        return new FederatedAccounts(new Provider(issuer, "chancery", Path.of(""), "", false, List.of(grants)));
+        return new FederatedAccounts(
+                new Provider(issuer, "chancery", Path.of(""), "", false, "citizen_id", List.of(grants)));
     }
 
     private static Map<String, Object> clerkOf(String... groups) {
@@ -46,8 +44,8 @@ class FederatedAccountsTest {
         FederatedAccounts federated = federatedAccounts(CLERK, AMR, TAX, AUDIT);
         UserAccount clerk =
                 federated.toAccount("s", clerkOf("/amr", "amr-worker")).orElseThrow();
-        assertThat(clerk.roles()).containsExactly(Role.CLERK);
-        assertThat(clerk.groups()).containsExactly("amr");
+        assertThat(clerk.access().roles()).containsExactly(Role.CLERK);
+        assertThat(clerk.access().groups()).containsExactly("amr");
         assertThat(federated.toAccount("s", clerkOf())).as("of no organisation").isEmpty();
         assertThat(federated.toAccount("s", clerkOf("/amr", "/tax")))
                 .as("of two")
@@ -67,8 +65,13 @@ class FederatedAccountsTest {
     @Test
     void fallbackGrantAppliesOnlyWithoutAnotherMatch() {
         FederatedAccounts federated = federatedAccounts(CLERK, AMR, CITIZENS);
-        assertThat(federated.toAccount("s", Map.of()).orElseThrow().roles()).containsExactly(Role.APPLICANT);
-        assertThat(federated.toAccount("s", clerkOf("/amr")).orElseThrow().roles())
+        assertThat(federated.toAccount("s", Map.of()).orElseThrow().access().roles())
+                .containsExactly(Role.APPLICANT);
+        assertThat(federated
+                        .toAccount("s", clerkOf("/amr"))
+                        .orElseThrow()
+                        .access()
+                        .roles())
                 .containsExactly(Role.CLERK);
     }
 
@@ -85,31 +88,36 @@ class FederatedAccountsTest {
     }
 
     @Test
-    void onlyTheOperatorsLinkLeadsToAnAccount(@TempDir Path directory) throws IOException {
+    void onlyTheOperatorsLinkLeadsToAnAccount() {
         FederatedAccounts federated = federatedAccounts(CLERK, AMR, CITIZENS);
         UserAccount earlier = federated.toAccount("s", clerkOf("/amr")).orElseThrow();
-        AccountStore accounts = new AccountStore(directory);
-        accounts.put(List.of(linkedAccount("liu", "", false)));
-        assertThat(Files.readString(directory.resolve("accounts.json")))
-                .as("an unlinked account has no provider subject")
-                .doesNotContain("providerSubject");
-        FederatedIdentityResolver identities = new FederatedIdentityResolver(federated, accounts, false);
+        InMemoryAccountStore accounts = new InMemoryAccountStore(InMemoryAccountStore.clerk("liu", "hash"));
+        FederatedIdentityResolver identities = new FederatedIdentityResolver(federated, accounts);
         assertThat(identities.isValid(earlier)).isTrue();
 
-        accounts.put(List.of(linkedAccount("liu", "s", false), linkedAccount("admin", "d", true)));
+        accounts.put(InMemoryAccountStore.linkedClerk("liu", "s", true));
+        accounts.put(InMemoryAccountStore.linkedClerk("zhao", "d", false));
         assertThat(identities.isValid(earlier)).isFalse();
         assertThat(identities.resolve("s", Map.of())).map(UserAccount::personId).contains("p-liu");
-        assertThat(identities.resolve("d", Map.of())).as("of the demo").isEmpty();
+        assertThat(identities.resolve("d", Map.of())).as("disabled").isEmpty();
         assertThat(identities.resolve("citizen", Map.of("preferred_username", "liu")))
                 .map(UserAccount::personId)
                 .contains(federated.pseudonym("citizen"));
-
-        accounts.put(List.of(linkedAccount("zhao", "s", false)));
-        assertThatThrownBy(() -> new AccountStore(directory)).hasMessageContaining("another account's providerSubject");
     }
 
-    private static UserAccount linkedAccount(String name, String subject, boolean demo) {
-        return new UserAccount(name, "hash", "p-" + name, Map.of(), "amr", Set.of(Role.CLERK), Set.of(), demo, subject);
+    @Test
+    void identifierClaimRaisesTheAssuranceLevel() {
+        FederatedAccounts federated = federatedAccounts(CITIZENS);
+        assertThat(federated
+                        .toAccount("s", Map.of("citizen_id", "A1234"))
+                        .orElseThrow()
+                        .profile())
+                .isEqualTo(new UserAccount.Profile(Map.of(), UserAccount.AssuranceLevel.SUBSTANTIAL, "A1234"));
+        assertThat(federated
+                        .toAccount("s", Map.of("other", "A1234"))
+                        .orElseThrow()
+                        .profile())
+                .isEqualTo(UserAccount.Profile.unverified(Map.of()));
     }
 
     @Test

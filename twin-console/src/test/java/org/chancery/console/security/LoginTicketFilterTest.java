@@ -6,10 +6,11 @@ import jakarta.servlet.http.Cookie;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import org.awaitility.Awaitility;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.account.UserAccount;
+import org.chancery.console.account.InMemoryAccountStore;
 import org.chancery.engine.LoginService.AuthMethod;
+import org.chancery.engine.UserAccount;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
@@ -21,7 +22,7 @@ class LoginTicketFilterTest extends TwoNodeLoginFixture {
 
     @Test
     void anotherNodeAcceptsTheTicketWithAFreshSession() throws Exception {
-        UserAccount liu = liu("hash", false);
+        UserAccount liu = liu("hash");
         LoginTicketFilter first = node("voter-1", accounts(liu), false);
         LoginTicketFilter second = node("voter-2", accounts(liu), false);
         Cookie ticket = logInAt(first, liu, new MockHttpSession());
@@ -40,7 +41,7 @@ class LoginTicketFilterTest extends TwoNodeLoginFixture {
     /** A removed node, or anyone with its disk, could still forge logins with the old key. */
     @Test
     void ticketFromBeforeAGroupKeyRenewalIsRejected() throws Exception {
-        UserAccount liu = liu("hash", false);
+        UserAccount liu = liu("hash");
         LoginTicketFilter first = node("voter-1", accounts(liu), false);
         LoginTicketFilter second = node("voter-2", accounts(liu), false);
         Cookie ticket = logInAt(first, liu, new MockHttpSession());
@@ -51,7 +52,7 @@ class LoginTicketFilterTest extends TwoNodeLoginFixture {
 
     @Test
     void openPageReloadsWhenItsSessionEnds() throws Exception {
-        UserAccount liu = liu("hash", false);
+        UserAccount liu = liu("hash");
         LoginTicketFilter node = node("voter-1", accounts(liu), false);
         Cookie ticket = logInAt(node, liu, new MockHttpSession());
         for (String kind : List.of("uidl", "heartbeat", "push")) {
@@ -68,15 +69,15 @@ class LoginTicketFilterTest extends TwoNodeLoginFixture {
 
     @Test
     void ticketIsRejectedIfItsUserCouldNotSignInNow() throws Exception {
-        UserAccount liu = liu("hash", false);
+        UserAccount liu = liu("hash");
         Cookie ticket = logInAt(node("voter-1", accounts(liu), false), liu, new MockHttpSession());
         assertThat(authenticatedUser(node("voter-2", accounts(liu), false), ticket))
                 .contains("liu");
-        assertThat(authenticatedUser(node("voter-2", accounts(liu("changed", false)), false), ticket))
+        assertThat(authenticatedUser(node("voter-2", accounts(liu("changed")), false), ticket))
                 .isEmpty();
         assertThat(authenticatedUser(node("voter-2", accounts(), false), ticket))
                 .isEmpty();
-        assertThat(authenticatedUser(node("voter-2", accounts(liu("hash", true)), false), ticket))
+        assertThat(authenticatedUser(node("voter-2", accounts(liu.nextGeneration(liu.access(), false)), false), ticket))
                 .isEmpty();
         Cookie forged =
                 new Cookie(LoginTicketFilter.TICKET, Base64.getUrlEncoder().encodeToString(new byte[60]));
@@ -85,7 +86,7 @@ class LoginTicketFilterTest extends TwoNodeLoginFixture {
         assertThat(authenticatedUser(node("voter-2", accounts(liu), false), new Cookie(LoginTicketFilter.TICKET, "!")))
                 .isEmpty();
 
-        // an account without the demo flag, as in old files: its public password is valid only in the demo
+        // a demo login is valid only in the demo
         Cookie demo = logInAt(node("voter-1", accounts(liu), true), liu, new MockHttpSession());
         assertThat(authenticatedUser(node("voter-2", accounts(liu), true), demo))
                 .contains("liu");
@@ -110,11 +111,63 @@ class LoginTicketFilterTest extends TwoNodeLoginFixture {
 
     @Test
     void nextUserOfABrowserGetsTheirOwnTicket() throws Exception {
-        UserAccount liu = liu("hash", false);
-        UserAccount zhao = new UserAccount("zhao", "other", "p-zhao", Map.of(), "tax", Set.of(), Set.of(), false);
+        UserAccount liu = liu("hash");
+        UserAccount zhao = InMemoryAccountStore.clerk("zhao", "other");
         LoginTicketFilter node = node("voter-1", accounts(liu, zhao), false);
         MockHttpSession session = new MockHttpSession(); // login changes its id but not its contents
         logInAt(node, liu, session);
         assertThat(authenticatedUser(node, logInAt(node, zhao, session))).contains("zhao");
+    }
+
+    /** A backup with its secrets yields the group key and the password hashes. */
+    @Test
+    void ticketMadeWithTheGroupKeyAndThePasswordHashIsRejected() throws Exception {
+        UserAccount liu = liu("hash");
+        LoginTicketFilter node = node("voter-1", accounts(liu), false);
+        LoginTicket real = LoginTicket.decrypt(
+                        cipher, logInAt(node, liu, new MockHttpSession()).getValue())
+                .orElseThrow();
+        LoginTicket forged =
+                new LoginTicket(real.login().toString(), "liu", real.account(), now, now, real.method(), "");
+        assertThat(authenticatedUser(node, new Cookie(LoginTicketFilter.TICKET, forged.encrypt(cipher))))
+                .isEmpty();
+    }
+
+    @Test
+    void ownTicketCannotBeRewrittenForAnotherUser() throws Exception {
+        UserAccount zhao = InMemoryAccountStore.clerk("zhao", "other");
+        LoginTicketFilter node = node("voter-1", accounts(liu("hash"), zhao), false);
+        LoginTicket victim = LoginTicket.decrypt(
+                        cipher,
+                        logInAt(node, liu("hash"), new MockHttpSession()).getValue())
+                .orElseThrow();
+        LoginTicket own = LoginTicket.decrypt(
+                        cipher, logInAt(node, zhao, new MockHttpSession()).getValue())
+                .orElseThrow();
+        LoginTicket forged = new LoginTicket(own.secret(), "liu", victim.account(), now, now, own.method(), "");
+        assertThat(authenticatedUser(node, new Cookie(LoginTicketFilter.TICKET, forged.encrypt(cipher))))
+                .isEmpty();
+    }
+
+    @Test
+    void peerAcceptsATicketBeforeTheAuditRecordsIt() {
+        LoginTicketFilter peer = node("voter-2", accounts(liu("hash")), false);
+        Cookie ticket = logInAt(node("voter-1", accounts(liu("hash")), false), liu("hash"), new MockHttpSession());
+        recordedStarts.clear();
+        Awaitility.await().until(() -> authenticatedUser(peer, ticket).isPresent());
+    }
+
+    @Test
+    void changeByAnAdministratorEndsAnOpenSession() throws Exception {
+        UserAccount liu = liu("hash");
+        InMemoryAccountStore accounts = accounts(liu);
+        LoginTicketFilter node = node("voter-1", accounts, false);
+        MockHttpSession session = new MockHttpSession();
+        Cookie ticket = logInAt(node, liu, session);
+        signIn(liu);
+        accounts.put(liu.nextGeneration(liu.access(), true));
+        send(node, "POST", "uidl", session, ticket);
+        assertThat(session.isInvalid()).isTrue();
+        assertThat(authenticatedUser(node, ticket)).isEmpty();
     }
 }

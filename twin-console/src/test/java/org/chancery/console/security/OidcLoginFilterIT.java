@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.chancery.console.NodeJsProcess;
-import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.InMemoryAccountStore;
 import org.chancery.engine.Actor.Role;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -50,6 +50,8 @@ class OidcLoginFilterIT {
 
     @TempDir
     Path directory;
+
+    private final InMemoryAccountStore accounts = new InMemoryAccountStore();
 
     private volatile Instant now = Instant.parse("2026-12-18T01:00:00Z");
     private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
@@ -86,17 +88,14 @@ class OidcLoginFilterIT {
 
     /** Otherwise one user could review with one login method and approve with the other. */
     private void assertSameIdentityForBothMethods(String issuer) throws Exception {
-        String file = """
-                [{"username": "a.tursun", "passwordHash": "hash", "personId": "p-tursun", "names": {},
-                  "organisation": "amr", "roles": ["CLERK"], "groups": ["amr"]%s}]""";
-        Files.writeString(directory.resolve("accounts.json"), file.formatted(""));
+        accounts.put(InMemoryAccountStore.clerk("a.tursun", "hash"));
         assertThat(logIn(createFilter(issuer, true), address -> address, Duration.ZERO))
                 .endsWith("NOT_LINKED");
 
-        Files.writeString(directory.resolve("accounts.json"), file.formatted(", \"providerSubject\": \"aygul\""));
+        accounts.put(InMemoryAccountStore.linkedClerk("a.tursun", "aygul", true));
         assertThat(logIn(createFilter(issuer, true), address -> address, Duration.ZERO))
                 .isEqualTo("/");
-        assertThat(CurrentUser.actor().personId()).isEqualTo("p-tursun");
+        assertThat(CurrentUser.actor().personId()).isEqualTo("p-a.tursun");
         assertThat(FederatedAccounts.isFederated(CurrentUser.get())).isFalse();
     }
 
@@ -107,14 +106,15 @@ class OidcLoginFilterIT {
                 Files.writeString(directory.resolve("secret"), "only for this test"),
                 "",
                 singleSignOn,
+                "",
                 List.of(new LoginProperties.Grant("realm:clerk", Set.of(Role.CLERK), "amr", Set.of("amr"))));
         PeerBroadcaster none = new PeerBroadcaster(Optional.empty(), List::of);
         Duration idle = Duration.ofMinutes(30);
         LoginTicketService tickets = new LoginTicketService(
                 new TwoNodeLoginFixture.FakeGroupCipher(),
-                new AccountStore(directory),
+                accounts,
                 new FederatedAccounts(settings),
-                new LoginRevocationList(none, ticket -> false, clock, idle),
+                new LoginStatusTracker(none, ticket -> false, ticket -> false, clock, idle),
                 clock,
                 new LoginTicketService.Limits(idle, idle),
                 false);

@@ -3,17 +3,11 @@ package org.chancery.console.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -21,12 +15,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.UserAccount;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.InMemoryAccountStore;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.authentication.LockedException;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.security.web.authentication.WebAuthenticationDetails;
@@ -35,35 +32,8 @@ class PasswordLoginTest {
 
     private static final PasswordEncoder ENCODER = new Argon2PasswordEncoder(16, 32, 1, 1024, 1);
 
-    @TempDir
-    Path data;
-
     private Instant now = Instant.parse("2026-11-23T01:00:00Z");
     private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
-
-    @Test
-    void accountsOutliveTheProcessAndOnlyTheirOwnerReadsThem() throws Exception {
-        AccountStore accounts = new AccountStore(data);
-        DemoAccounts.createMissing(accounts, ENCODER);
-        String pseudonym = accounts.findByUsername("founder").orElseThrow().personId();
-
-        AccountStore again = new AccountStore(data);
-        DemoAccounts.createMissing(again, ENCODER);
-        assertThat(again.findByUsername(" Founder ").orElseThrow().personId()).isEqualTo(pseudonym);
-        assertThat(again.findByPersonId(pseudonym)).isPresent();
-        Path file = data.resolve("accounts.json");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
-                .isEqualTo("rw-------");
-        assertThat(Files.readString(file)).doesNotContain(DemoAccounts.PASSWORD);
-    }
-
-    @Test
-    void aDamagedFileIsReported() throws Exception {
-        Files.writeString(data.resolve("accounts.json"), "[{\"username\":");
-        assertThatThrownBy(() -> new AccountStore(data))
-                .isInstanceOf(AccountStore.InvalidFileException.class)
-                .hasMessageContaining("accounts.json");
-    }
 
     @Test
     void tooManyWrongPasswordsBlockTheNameForAWhileEvenWithTheRightOne() {
@@ -87,26 +57,39 @@ class PasswordLoginTest {
     }
 
     @Test
-    void demoAccountsAreOfNoUseOutsideTheDemo() throws Exception {
-        DemoAccounts.createMissing(new AccountStore(data), ENCODER);
-        assertThatThrownBy(() -> logIn(productionProvider(), "admin", DemoAccounts.PASSWORD))
+    void demoPasswordIsRejectedOutsideTheDemo() {
+        InMemoryAccountStore accounts = new InMemoryAccountStore(DemoAccounts.accounts(ENCODER));
+        accounts.put(InMemoryAccountStore.clerk("liu", ENCODER.encode("secret")));
+        var production = new PasswordAuthenticationProvider(accounts, ENCODER, new LoginThrottle(clock), false);
+        assertThatThrownBy(() -> logIn(production, "admin", DemoAccounts.PASSWORD))
                 .isInstanceOf(BadCredentialsException.class);
+        assertThat(logIn(production, "liu", "secret").isAuthenticated()).isTrue();
+    }
 
-        Path file = data.resolve("accounts.json");
-        String unmarked = Files.readString(file).replaceAll(",\\s*\"demo\" : true", "");
-        assertThat(unmarked).doesNotContain("demo\"");
-        Files.writeString(file, unmarked);
-        assertThat(new AccountStore(data).findByUsername("admin").orElseThrow().demo())
-                .isFalse();
-        assertThatThrownBy(() -> logIn(productionProvider(), "admin", DemoAccounts.PASSWORD))
-                .isInstanceOf(BadCredentialsException.class);
+    @Test
+    void othersBehindTheSameAddressCannotLockOutAUsersOwnBrowser() {
+        PasswordAuthenticationProvider provider = demoProvider();
+        Authentication own = attemptFromBrowserOf("tax", provider);
+        Authentication colleagues = attemptFromBrowserOf("bank", provider);
+        for (int i = 0; i < LoginThrottle.MAX_PER_PAIR; i++) {
+            assertThatThrownBy(() -> provider.authenticate(attemptFrom("127.0.0.1", "tax", "guess")))
+                    .isInstanceOf(BadCredentialsException.class);
+        }
+        assertThat(provider.authenticate(own).isAuthenticated()).isTrue();
+        assertThatThrownBy(() -> provider.authenticate(colleagues)).isInstanceOf(LockedException.class);
+    }
 
-        UserAccount real =
-                new UserAccount("liu", ENCODER.encode("secret"), "p-1", Map.of(), "tax", Set.of(), Set.of(), false);
-        AccountStore accounts = new AccountStore(data);
-        accounts.put(List.of(real));
-        assertThat(logIn(productionProvider(), "liu", "secret").isAuthenticated())
-                .isTrue();
+    /** Returns an attempt to sign in as "tax" from a browser that the given user has used before. */
+    private static Authentication attemptFromBrowserOf(String user, PasswordAuthenticationProvider provider) {
+        CurrentUser owner =
+                (CurrentUser) logIn(provider, user, DemoAccounts.PASSWORD).getPrincipal();
+        MockHttpServletRequest request = new MockHttpServletRequest();
+        MockHttpServletResponse response = new MockHttpServletResponse();
+        DeviceCookie.issue(owner.account(), request, response);
+        request.setCookies(response.getCookies());
+        var attempt = UsernamePasswordAuthenticationToken.unauthenticated("tax", DemoAccounts.PASSWORD);
+        attempt.setDetails(new DeviceCookie(request));
+        return attempt;
     }
 
     @Test
@@ -210,13 +193,8 @@ class PasswordLoginTest {
         return attempt;
     }
 
-    private PasswordAuthenticationProvider productionProvider() {
-        return new PasswordAuthenticationProvider(new AccountStore(data), ENCODER, new LoginThrottle(clock), false);
-    }
-
     private PasswordAuthenticationProvider demoProvider(PasswordEncoder encoder, Duration timeout) {
-        AccountStore accounts = new AccountStore(data);
-        DemoAccounts.createMissing(accounts, ENCODER);
+        AccountStore accounts = new InMemoryAccountStore(DemoAccounts.accounts(ENCODER));
         return new PasswordAuthenticationProvider(accounts, encoder, new LoginThrottle(clock), true, timeout);
     }
 
@@ -241,8 +219,7 @@ class PasswordLoginTest {
     }
 
     private PasswordAuthenticationProvider demoProvider() {
-        AccountStore accounts = new AccountStore(data);
-        DemoAccounts.createMissing(accounts, ENCODER);
+        AccountStore accounts = new InMemoryAccountStore(DemoAccounts.accounts(ENCODER));
         return new PasswordAuthenticationProvider(accounts, ENCODER, new LoginThrottle(clock), true);
     }
 

@@ -1,7 +1,6 @@
 package org.chancery.console.security;
 
 import jakarta.servlet.http.Cookie;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,15 +19,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.account.UserAccount;
-import org.chancery.engine.Actor.Role;
+import org.chancery.console.account.InMemoryAccountStore;
 import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.Report;
+import org.chancery.engine.UserAccount;
 import org.chancery.engine.fixtures.FakeClusterMessaging;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -42,8 +40,8 @@ abstract class TwoNodeLoginFixture {
     static final Duration LIFETIME = Duration.ofMinutes(30);
     static final Duration MAX_LIFETIME = Duration.ofHours(12);
 
-    @TempDir
-    Path data;
+    /** The logins whose start the audit has recorded. */
+    final Set<UUID> recordedStarts = ConcurrentHashMap.newKeySet();
 
     volatile Instant now = Instant.parse("2026-12-18T01:00:00Z");
     private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
@@ -116,7 +114,8 @@ abstract class TwoNodeLoginFixture {
     LoginTicketFilter node(String name, AccountStore accounts, boolean demo) {
         PeerBroadcaster others = new PeerBroadcaster(
                 Optional.of(new PeerLink(name, handlers, logoutDelivered)), () -> List.of("voter-1", "voter-2"));
-        LoginRevocationList ended = new LoginRevocationList(others, this::isEndRecorded, clock, LIFETIME);
+        LoginStatusTracker ended = new LoginStatusTracker(
+                others, ticket -> recordedStarts.contains(ticket.login()), this::isEndRecorded, clock, LIFETIME);
         LoginTicketService tickets = new LoginTicketService(
                 cipher,
                 accounts,
@@ -137,14 +136,12 @@ abstract class TwoNodeLoginFixture {
                         .anyMatch(entry -> entry.login().equals(login) && entry.outcome() != Outcome.SIGNED_IN);
     }
 
-    AccountStore accounts(UserAccount... known) {
-        AccountStore accounts = new AccountStore(data.resolve(UUID.randomUUID().toString()));
-        accounts.put(List.of(known));
-        return accounts;
+    InMemoryAccountStore accounts(UserAccount... known) {
+        return new InMemoryAccountStore(known);
     }
 
-    static UserAccount liu(String hash, boolean demo) {
-        return new UserAccount("liu", hash, "p-liu", Map.of(), "tax", Set.of(Role.CLERK), Set.of("tax"), demo);
+    static UserAccount liu(String hash) {
+        return InMemoryAccountStore.clerk("liu", hash);
     }
 
     @AfterEach
@@ -194,6 +191,9 @@ abstract class TwoNodeLoginFixture {
         SecurityConfiguration.formLoginStrategy(node)
                 .onAuthentication(
                         UsernamePasswordAuthenticationToken.authenticated(person, null, List.of()), request, response);
+        recordedStarts.add(LoginTicket.decrypt(cipher, ticket(response).getValue())
+                .orElseThrow()
+                .login());
         return ticket(response);
     }
 

@@ -285,6 +285,17 @@ create table CH_FEDERATED_ACCOUNT (
     primary key (PERSON_)
 );
 
+-- Local user accounts. SEQUENCE_ orders the changes, so that each node can update its index of names.
+create table CH_ACCOUNT (
+    PERSON_ varchar(255) not null,
+    SEQUENCE_ bigint not null,
+    STATE_ varchar(16) not null,
+    CIPHERTEXT_ bytea not null,
+    primary key (PERSON_)
+);
+create index CH_IDX_ACCOUNT_SEQUENCE on CH_ACCOUNT (SEQUENCE_);
+create index CH_IDX_ACCOUNT_STATE on CH_ACCOUNT (STATE_);
+
 create table CH_PASSKEY (
     ID_ varchar(64) not null,
     PERSON_ varchar(255) not null,

@@ -35,7 +35,7 @@ import org.chancery.ledger.verify.VerifierKey;
  * <ul>
  *   <li>{@code store}: the ledger, a {@link LogStore} that each backup extends
  *   <li>{@code sides/NAME}: each side ledger, likewise
- *   <li>{@code files-DIGEST.zip}: the node's other files: accounts, policies, settings and the voter's keys
+ *   <li>{@code files-DIGEST.zip}: the node's other files: policies, settings and the voter's keys
  *   <li>{@code manifest}: describes the latest backup; written last, so an interrupted backup leaves the previous one
  *       intact
  * </ul>

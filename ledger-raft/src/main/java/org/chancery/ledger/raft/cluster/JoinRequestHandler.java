@@ -30,8 +30,6 @@ public record JoinRequestHandler(
     /** In bytes. */
     private static final long MAX_FILE_BYTES = 2 << 20;
 
-    static final String ACCOUNTS = "accounts.json";
-
     /** Returns the encrypted files for the node named in the request. */
     public byte[] handle(byte[] request) {
         String id = new String(request, StandardCharsets.UTF_8);
@@ -61,8 +59,7 @@ public record JoinRequestHandler(
 
     /** Returns whether a file determines whom a node trusts or which deadlines it promises. */
     static boolean isCritical(String file) {
-        return file.equals(ACCOUNTS)
-                || file.startsWith(NodeFilesCodec.CALENDARS)
+        return file.startsWith(NodeFilesCodec.CALENDARS)
                 || file.equals("cluster")
                 || file.equals("officers.vkey")
                 || file.equals(JoinLogKeyInstaller.PUBLIC_KEYS_FILE)
@@ -84,19 +81,15 @@ public record JoinRequestHandler(
         return DataFiles.list(directory)
                 .filter(Files::isRegularFile)
                 .filter(file -> !name(file).endsWith(".new") && !name(file).endsWith(".tmp"))
-                .filter(file ->
-                        file.toFile().length() <= MAX_FILE_BYTES || name(file).equals(ACCOUNTS));
+                .filter(file -> file.toFile().length() <= MAX_FILE_BYTES);
     }
 
     private static String name(Path file) {
         return file.getFileName().toString();
     }
 
-    /** Reads a file. An oversized accounts file is sent as empty, which a real one never is. */
     private static byte[] read(Path file) {
-        if (file.toFile().length() > MAX_FILE_BYTES) {
-            return new byte[0];
-        }
+
         return DataFiles.read(file).orElseThrow();
     }
 }

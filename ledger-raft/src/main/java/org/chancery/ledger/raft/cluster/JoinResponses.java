@@ -44,7 +44,7 @@ record JoinResponses(Map<String, Map<String, byte[]>> responses, Predicate<Strin
     }
 
     /**
-     * Lists the differing files, with members grouped by version: {@code accounts.json (voter-1 / voter-2, voter-3)}.
+     * Lists the differing files, with members grouped by version: {@code witnesses.policy (voter-1 / voter-2, voter-3)}.
      */
     String describeDifferences() {
         Map<String, Map<Optional<ByteBuffer>, TreeSet<String>>> versionsByFile = new TreeMap<>();

@@ -40,7 +40,7 @@ public final class PendingJoin {
     private static final Logger LOG = LoggerFactory.getLogger(PendingJoin.class);
     private static final String NEW_KEY_FILE = "next.p12";
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
-    /** Consecutive polls, one second apart: longer than an erasure needs to reach the accounts on all nodes. */
+    /** Consecutive polls, one second apart: enough for a changed file to be copied to all nodes. */
     private static final int MAX_DISAGREEMENTS = 120;
 
     private static final long RETRY_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -51,7 +51,7 @@ public final class PendingJoin {
     private final VoterDirectory directory;
     private final MemberKey key;
     /**
-     * Whether this is an existing node. It keeps its accounts, policies and log keys; other keys and the list are
+     * Whether this is an existing node. It keeps its policies and log keys; other keys and the list are
      * replaced.
      */
     private final boolean renewal;
@@ -211,15 +211,13 @@ public final class PendingJoin {
     /** Writes the files, with the node list last as the commit point. The staged key is deleted only after that. */
     private void complete(Map<String, byte[]> files, JoinResponses responses) throws IOException {
         String last = ClusterFile.pathIn(data).getFileName().toString();
-        requireAccounts(files);
+
         JoinLogKeyInstaller logKeys = new JoinLogKeyInstaller(data, node.id());
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             boolean voterFile = file.getKey().startsWith(node.id() + "/");
-            boolean empty = file.getKey().equals(JoinRequestHandler.ACCOUNTS) && file.getValue().length == 0;
-            if (!file.getKey().equals(last)
-                    && (voterFile || !renewal)
-                    && !empty
-                    && !logKeys.isLogKeyFile(file.getKey())) {
+
+            if (!file.getKey().equals(last) && (voterFile || !renewal) && !logKeys.isLogKeyFile(file.getKey())) {
+
                 Path target = data.resolve(file.getKey());
                 Files.createDirectories(target.getParent());
                 DataFiles.writeDurably(target, file.getValue());
@@ -232,16 +230,5 @@ public final class PendingJoin {
         MemberKey.copy(next, directory.memberKey());
         DataFiles.writePublic(data.resolve(last), files.get(last));
         MemberKey.delete(next);
-    }
-
-    private void requireAccounts(Map<String, byte[]> files) {
-        byte[] accounts = files.get(JoinRequestHandler.ACCOUNTS);
-        Path target = data.resolve(JoinRequestHandler.ACCOUNTS);
-        if (accounts != null && accounts.length == 0 && !Files.exists(target)) {
-            throw new LedgerException.Unavailable(
-                    "The cluster's accounts.json is too long to be sent (over 2 MB). Nothing was lost: copy it from a"
-                            + " node that you trust to " + target
-                            + ", make it owner-only, and repeat the command");
-        }
     }
 }

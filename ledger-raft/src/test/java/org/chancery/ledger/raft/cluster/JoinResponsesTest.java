@@ -13,8 +13,8 @@ class JoinResponsesTest {
     private static final Map<String, byte[]> GENUINE = files("[\"admin\"]");
     private static final Map<String, byte[]> FORGED = files("[\"admin\",\"mallory\"]");
 
-    private static Map<String, byte[]> files(String accounts) {
-        return Map.of("accounts.json", accounts.getBytes(StandardCharsets.UTF_8), "cluster", new byte[] {1});
+    private static Map<String, byte[]> files(String policy) {
+        return Map.of("witnesses.policy", policy.getBytes(StandardCharsets.UTF_8), "cluster", new byte[] {1});
     }
 
     private static JoinResponses responses(Map<String, Map<String, byte[]>> answers) {
@@ -28,8 +28,9 @@ class JoinResponsesTest {
                 .isEmpty();
         JoinResponses majority =
                 responses(Map.of("voter-1", FORGED, "voter-2", GENUINE, "voter-3", files("[\"admin\"]")));
-        assertThat(majority.agreedFiles(3).orElseThrow().get("accounts.json")).isEqualTo(GENUINE.get("accounts.json"));
-        assertThat(majority.describeDifferences()).isEqualTo("accounts.json (voter-1 / voter-2, voter-3)");
+        assertThat(majority.agreedFiles(3).orElseThrow().get("witnesses.policy"))
+                .isEqualTo(GENUINE.get("witnesses.policy"));
+        assertThat(majority.describeDifferences()).isEqualTo("witnesses.policy (voter-1 / voter-2, voter-3)");
     }
 
     @Test
@@ -48,7 +49,7 @@ class JoinResponsesTest {
         more.put("voter-4/keys/next.p12", new byte[] {1});
         Map<String, Map<String, byte[]>> answers =
                 new TreeMap<>(Map.of("voter-1", more, "voter-2", files("[\"admin\"]")));
-        assertThat(responses(answers).agreedFiles(2).orElseThrow()).containsOnlyKeys("accounts.json", "cluster");
+        assertThat(responses(answers).agreedFiles(2).orElseThrow()).containsOnlyKeys("witnesses.policy", "cluster");
     }
 
     @Test

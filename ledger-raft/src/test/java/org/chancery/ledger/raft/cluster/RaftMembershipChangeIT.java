@@ -105,7 +105,7 @@ class RaftMembershipChangeIT {
         byte[] key =
                 VoterGroupFixture.createKeyWithRetry(nodes.get(nodes.leader()).subjectKeys(), "p-1");
         for (String node : nodes.running().keySet()) {
-            Files.writeString(nodes.directory(node).resolve("accounts.json"), node.equals("voter-1") ? "[1]" : "[]");
+            Files.writeString(nodes.directory(node).resolve("example.policy"), node.equals("voter-1") ? "[1]" : "[]");
             Files.writeString(
                     Files.createDirectories(nodes.directory(node).resolve("calendars"))
                             .resolve("cn-2027.csv"),
@@ -124,7 +124,7 @@ class RaftMembershipChangeIT {
         assertThat(repeated.fingerprint()).isEqualTo(joining.fingerprint());
         assertThat(repeated.await(Duration.ofSeconds(60))).isTrue();
         assertThat(nodes.directory("voter-4").resolve("calendars/cn-2027.csv")).hasContent("# year: 2027");
-        assertThat(nodes.directory("voter-4").resolve("accounts.json"))
+        assertThat(nodes.directory("voter-4").resolve("example.policy"))
                 .as("as two nodes have it, and not the first one that answers")
                 .hasContent("[]");
         nodes.start("voter-4");

@@ -8,12 +8,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.chancery.console.account.UserAccount;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.UserAccount;
 import org.chancery.features.city.api.AlertService;
 import org.chancery.features.city.api.AlertService.Alert;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
@@ -153,8 +153,8 @@ class AlertPanel extends CityDetailPanel {
 
     private CityActionBar.Form assignForm(String id) {
         CityFormatter formatter = context.formatter();
-        List<String> operators = context.accounts().all().stream()
-                .filter(account -> account.roles().contains(Actor.Role.CITY_OPERATOR))
+        List<String> operators = context.accounts().staff().stream()
+                .filter(account -> account.access().roles().contains(Actor.Role.CITY_OPERATOR))
                 .map(UserAccount::personId)
                 .filter(person ->
                         formatter.people().name(person, formatter.locale()).isPresent())

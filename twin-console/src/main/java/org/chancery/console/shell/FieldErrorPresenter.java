@@ -1,34 +1,34 @@
-package org.chancery.console.release;
+package org.chancery.console.shell;
 
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Paragraph;
 import java.util.Map;
-import org.chancery.console.shell.LabelledField;
-import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.EngineException;
 
 /** Shows the engine's validation errors next to their fields. */
-record FieldErrorPresenter(WorkbenchContext context, Map<String, LabelledField> fields) {
+public record FieldErrorPresenter(ErrorMessages errors, Map<String, LabelledField> fields) {
 
-    private static final String CSS_CLASS = "release-problem";
+    private static final String CSS_CLASS = "field-error";
 
     /** Runs an action. If its input is invalid, shows the errors and focuses the first invalid field. */
-    void run(Runnable action) {
+    public void run(Runnable action) {
         fields.values().forEach(FieldErrorPresenter::clear);
         try {
             action.run();
         } catch (EngineException.InvalidInput invalid) {
+            if (!invalid.problems().stream().allMatch(problem -> fields.containsKey(problem.field()))) {
+                throw invalid;
+            }
             for (EngineException.InvalidInput.Problem problem :
                     invalid.problems().reversed()) {
                 LabelledField field = fields.get(problem.field());
                 showError(
                         field,
-                        context.errors()
-                                .text(
-                                        problem.code(),
-                                        problem.details(),
-                                        Map.of(),
-                                        UI.getCurrent().getLocale()));
+                        errors.text(
+                                problem.code(),
+                                problem.details(),
+                                Map.of(),
+                                UI.getCurrent().getLocale()));
             }
         }
     }

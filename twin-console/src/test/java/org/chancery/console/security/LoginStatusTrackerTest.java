@@ -10,10 +10,10 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.account.UserAccount;
 import org.chancery.engine.LoginService.AuthMethod;
 import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.PasskeyUse;
+import org.chancery.engine.UserAccount;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -22,11 +22,11 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.web.authentication.session.SessionAuthenticationException;
 
 /** Tests the ways a login ends, and that it ends on every node. */
-class LoginRevocationListTest extends TwoNodeLoginFixture {
+class LoginStatusTrackerTest extends TwoNodeLoginFixture {
 
     @Test
     void ticketExpiresLikeASessionAndOnlyUserActionsRenewIt() throws Exception {
-        UserAccount liu = liu("hash", false);
+        UserAccount liu = liu("hash");
         LoginTicketFilter node = node("voter-1", accounts(liu), false);
         MockHttpSession session = new MockHttpSession();
         Cookie first = logInAt(node, liu, session);
@@ -46,7 +46,7 @@ class LoginRevocationListTest extends TwoNodeLoginFixture {
 
     @Test
     void signOutAppliesOnEveryNodeAndToCopiedCookies() throws Exception {
-        UserAccount liu = liu("hash", false);
+        UserAccount liu = liu("hash");
         LoginTicketFilter first = node("voter-1", accounts(liu), false);
         LoginTicketFilter second = node("voter-2", accounts(liu), false);
         MockHttpSession left = new MockHttpSession();
@@ -71,7 +71,7 @@ class LoginRevocationListTest extends TwoNodeLoginFixture {
 
     @Test
     void heartbeatsDoNotExtendASessionAndLifetimeIsLimited() throws Exception {
-        UserAccount liu = liu("hash", false);
+        UserAccount liu = liu("hash");
         LoginTicketFilter node = node("voter-1", accounts(liu), false);
         MockHttpSession idle = new MockHttpSession();
         MockHttpSession busy = new MockHttpSession();
@@ -97,7 +97,7 @@ class LoginRevocationListTest extends TwoNodeLoginFixture {
     @Test
     void sessionsAreCountedOverAllNodesAndOneThatWasEndedStaysSoAfterARestart() throws Exception {
         maxSessions = 2;
-        UserAccount liu = liu("hash", false);
+        UserAccount liu = liu("hash");
         LoginTicketFilter first = node("voter-1", accounts(liu), false);
         LoginTicketFilter second = node("voter-2", accounts(liu), false);
         MockHttpSession oldest = new MockHttpSession();
@@ -122,7 +122,7 @@ class LoginRevocationListTest extends TwoNodeLoginFixture {
 
     @Test
     void nodeThatMissedASignOutLearnsItFromTheAudit() throws Exception {
-        UserAccount liu = liu("hash", false);
+        UserAccount liu = liu("hash");
         LoginTicketFilter partitioned = node("voter-1", accounts(liu), false);
         MockHttpSession stolen = new MockHttpSession();
         logInAt(partitioned, liu, stolen);
@@ -139,7 +139,7 @@ class LoginRevocationListTest extends TwoNodeLoginFixture {
 
     @Test
     void requestWhoseSessionIsClosedUnderItBeginsNoNewLogIn() throws Exception {
-        UserAccount liu = liu("hash", false);
+        UserAccount liu = liu("hash");
         LoginTicketFilter node = node("voter-1", accounts(liu), false);
         signIn(liu);
         assertThatThrownBy(() -> SecurityConfiguration.formLoginStrategy(node)
@@ -154,7 +154,7 @@ class LoginRevocationListTest extends TwoNodeLoginFixture {
 
     @Test
     void ticketEndsWithItsPasskeyOnEveryNode() throws Exception {
-        UserAccount liu = liu("hash", false);
+        UserAccount liu = liu("hash");
         LoginTicketFilter first = node("voter-1", accounts(liu), false);
         MockHttpServletRequest request = new MockHttpServletRequest();
         MockHttpServletResponse response = new MockHttpServletResponse();
@@ -164,6 +164,7 @@ class LoginRevocationListTest extends TwoNodeLoginFixture {
                 request,
                 response);
         MockHttpSession held = (MockHttpSession) request.getSession();
+        recordedStarts.add(((LoginTicket) held.getAttribute(LoginTicketFilter.TICKET)).login());
         Cookie byPassword = logInAt(first, liu, new MockHttpSession());
         LoginTicketFilter second = node("voter-2", accounts(liu), false);
         assertThat(sessions.get("voter-2").findByUser("p-liu"))

@@ -1,0 +1,117 @@
+package org.chancery.engine;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.UserAccount.Access;
+import org.chancery.engine.UserAccount.ApiToken;
+import org.chancery.engine.UserAccount.ChangeRequest;
+import org.chancery.engine.UserAccount.Invitation;
+
+/**
+ * Stores local user accounts in the main shard, encrypted and erasable (ADR 0058).
+ *
+ * <p>Passwords, tokens and invitation links arrive only as hashes. Methods without an actor are for the node itself,
+ * which calls them before anyone has signed in. An administrator's change to an account that is or becomes
+ * {@linkplain Access#isPrivileged privileged} waits until a second administrator {@linkplain #approve approves} it.
+ * Thread-safe; see {@link EngineException} for errors.
+ */
+public interface AccountService {
+
+    /** How long an invitation link or a change request is valid. */
+    Duration VALIDITY = Duration.ofDays(7);
+
+    int MAX_TOKEN_DAYS = 366;
+
+    /** Matches a user name in lower case, which may be an e-mail address. */
+    String USERNAME_PATTERN = "[a-z0-9][a-z0-9._+'@-]{0,99}";
+
+    /** Finds an enabled or disabled account; empty if it was erased or its row was tampered with. */
+    Optional<UserAccount> findByPersonId(String personId);
+
+    Optional<UserAccount> findByUsername(String username);
+
+    Optional<UserAccount> findByProviderSubject(String subject);
+
+    /** Returns the accounts of staff and workers and those with a pending change, ordered by user name. */
+    List<UserAccount> findManaged();
+
+    /** Adds demo or benchmark accounts without approval. Skips those that exist or were erased. */
+    @Command("accounts.provision")
+    void provision(List<UserAccount> accounts);
+
+    /**
+     * Invites an administrator on the authority of the node's operator. An existing administrator is enabled and reset.
+     *
+     * @throws EngineException.NotPermitted if the user name is new and there already are two enabled administrators
+     */
+    @Command("accounts.bootstrap-administrator")
+    void bootstrapAdministrator(String username, Invitation invitation);
+
+    /** Creates the account of a citizen who has proved control of the e-mail address. */
+    @Command("accounts.register")
+    void register(String email, String name, String passwordHash);
+
+    /** Sets the password of a citizen who has proved control of the e-mail address. Their authenticator app stays. */
+    @Command("accounts.recover")
+    void recover(String email, String passwordHash);
+
+    /** Uses an invitation link to set the password. */
+    @Command("accounts.accept-invitation")
+    void acceptInvitation(String username, String invitationHash, String passwordHash);
+
+    /** Changes the user's password and revokes their tokens. The caller has checked the old password. */
+    @Command("accounts.change-password")
+    void changePassword(Actor user, String passwordHash);
+
+    /** @throws EngineException.AlreadyDone if the user has an authenticator app */
+    @Command("accounts.add-authenticator")
+    void addAuthenticator(Actor user, String totpSecret);
+
+    @Command("accounts.remove-authenticator")
+    void removeAuthenticator(Actor user);
+
+    /** Adds a token to the actor's own account or, for an administrator, to a worker's. */
+    @Command("accounts.add-token")
+    void addToken(Actor actor, String personId, ApiToken token);
+
+    /** Revokes one of the actor's own tokens or, for an administrator, anyone's. */
+    @Command("accounts.revoke-token")
+    void revokeToken(Actor actor, String personId, String name);
+
+    /** Records that a clerk has checked a citizen's identity document. */
+    @Command("accounts.verify-identity")
+    void verifyIdentity(Actor clerk, String username, String identifier);
+
+    /** Creates an account without a password. A worker gets no invitation. */
+    @Command("accounts.create")
+    void create(Actor administrator, String username, String name, Access access, String invitationHash);
+
+    @Command("accounts.assign")
+    void assign(Actor administrator, String personId, Access access);
+
+    /** Removes all credentials and invites the user again. */
+    @Command("accounts.reset")
+    void reset(Actor administrator, String personId, String invitationHash);
+
+    /** Disables another user's account. This never waits for approval. */
+    @Command("accounts.disable")
+    void disable(Actor administrator, String personId);
+
+    @Command("accounts.enable")
+    void enable(Actor administrator, String personId);
+
+    /**
+     * Erases an account, but not its cases. Citizens may erase their own. A member of staff needs two administrators,
+     * because their past actions lose their name. The key is destroyed within seconds.
+     */
+    @Command("accounts.erase")
+    void erase(Actor actor, String personId);
+
+    /** @param requestId the {@link ChangeRequest} that the administrator has reviewed */
+    @Command("accounts.approve")
+    void approve(Actor administrator, String personId, String requestId);
+
+    @Command("accounts.reject")
+    void reject(Actor administrator, String personId, String requestId);
+}

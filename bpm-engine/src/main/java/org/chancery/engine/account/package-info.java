@@ -1,0 +1,2 @@
+/** Stores user accounts and enforces the rules for changing them. */
+package org.chancery.engine.account;

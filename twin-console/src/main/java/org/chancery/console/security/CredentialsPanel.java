@@ -1,0 +1,104 @@
+package org.chancery.console.security;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import java.util.function.Function;
+import org.chancery.console.shell.DisclosurePanel;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.FeedbackArea;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.SimpleForm;
+import org.chancery.engine.AccountService;
+import org.chancery.engine.UserAccount;
+
+/** Lets users change their password and authenticator app, and citizens close their account. Each needs the password. */
+class CredentialsPanel extends Section {
+
+    private final transient AccountService accounts;
+    private final transient PasswordReauthenticator reauthenticator;
+    private final transient SecondFactorService secondFactor;
+    private final transient ErrorMessages errors;
+    private final transient UserAccount account;
+    private final FeedbackArea feedback = new FeedbackArea();
+    private final Div authenticator = new Div();
+
+    CredentialsPanel(
+            UserAccount account,
+            AccountService accounts,
+            PasswordReauthenticator reauthenticator,
+            PasswordPolicy policy,
+            SecondFactorService secondFactor,
+            ErrorMessages errors) {
+        this.account = account;
+        this.accounts = accounts;
+        this.reauthenticator = reauthenticator;
+        this.secondFactor = secondFactor;
+        this.errors = errors;
+        add(new H2(getTranslation("account.credentials")), feedback, changePasswordPanel(policy), authenticator);
+        showAuthenticator(account.credentials().totpSecret());
+        if (account.access().isCitizen()) {
+            add(confirmedAction("close-account", "account.close", form -> () -> {
+                accounts.erase(account.actor(), account.personId());
+                LoginView.openWith(LoginView.LoginNotice.ACCOUNT_CLOSED);
+            }));
+        }
+    }
+
+    private DisclosurePanel changePasswordPanel(PasswordPolicy policy) {
+        return confirmedAction("change-password", "password.change", form -> {
+            LabelledField password = form.addField(
+                    "password",
+                    LabelledField.newPassword(
+                            "new-password", getTranslation("password.new"), getTranslation("password.hint")));
+            return () -> {
+                accounts.changePassword(account.actor(), policy.hash(password.value(), account.username()));
+                LoginView.openWith(LoginView.LoginNotice.PASSWORD_SET);
+            };
+        });
+    }
+
+    private void showAuthenticator(String secret) {
+        authenticator.removeAll();
+        authenticator.add(
+                secret.isEmpty()
+                        ? confirmedAction("add-authenticator", "authenticator.add", form -> this::showSetup)
+                        : removalPanel());
+    }
+
+    private void showSetup() {
+        authenticator.removeAll();
+        authenticator.add(new AuthenticatorSetupForm(account, secondFactor, errors, secret -> {
+                    accounts.addAuthenticator(account.actor(), secret);
+                    showAuthenticator(secret);
+                    feedback.show(MessageBanner.done(getTranslation("authenticator.added"), ""));
+                })
+                .focused());
+    }
+
+    private DisclosurePanel removalPanel() {
+        return confirmedAction("remove-authenticator", "authenticator.remove", form -> () -> {
+            accounts.removeAuthenticator(account.actor());
+            showAuthenticator("");
+            feedback.show(MessageBanner.done(getTranslation("authenticator.removed"), ""));
+        });
+    }
+
+    /**
+     * @param key the message key of the action; {@code KEY.text} explains it
+     * @param setUp adds any further fields and returns the action
+     */
+    private DisclosurePanel confirmedAction(String id, String key, Function<SimpleForm, Runnable> setUp) {
+        SimpleForm form = new SimpleForm(errors);
+        LabelledField current =
+                form.addField("current", LabelledField.password(id + "-current", getTranslation("password.current")));
+        Runnable action = setUp.apply(form);
+        form.onSubmit(getTranslation(key), () -> {
+            reauthenticator.require(current.value());
+            action.run();
+        });
+        return new DisclosurePanel(id, getTranslation(key), new Paragraph(getTranslation(key + ".text")), form);
+    }
+}

@@ -1,0 +1,2 @@
+/** Registration, password recovery and the administration of user accounts. */
+package org.chancery.console.users;

@@ -1,0 +1,285 @@
+package org.chancery.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.WaitForSelectorState;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.binary.Base32;
+import org.awaitility.Awaitility;
+import org.chancery.AccountBootstrap;
+import org.chancery.Application;
+import org.chancery.cli.CommandRun;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Follows administrators and a citizen through the account screens and commands of a production node. */
+@Requires({Tool.CHROMIUM, Tool.NODE})
+@Tag(Suite.BROWSER)
+class AccountsIT {
+
+    private static final String PASSWORD = " walnut ferry orbit lantern";
+    private static final String OTHER_PASSWORD = "copper meadow violin harbour";
+
+    private static GreenMail mail;
+    private static ConfigurableApplicationContext application;
+    private static ConsoleFixture console;
+    private static List<String> invitations;
+
+    private final ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
+
+    @BeforeAll
+    static void start(@TempDir Path home) {
+        ServerSetup smtp = ServerSetup.SMTP.dynamicPort();
+        smtp.setServerStartupTimeout(60_000);
+        mail = new GreenMail(smtp);
+        mail.start();
+        Path data = home;
+        invitations = Stream.of("ann", "bob")
+                .map(name -> AccountBootstrap.inviteAdministrator(data, name, Instant.now())
+                        .invitationLink(""))
+                .toList();
+        application = Application.node()
+                .run(
+                        "--server.port=0",
+                        "--spring.profiles.active=prod",
+                        "--chancery.data=" + data,
+                        "--chancery.mail.console=https://office.example",
+                        "--chancery.mail.host=127.0.0.1",
+                        "--chancery.mail.port=" + mail.getSmtp().getPort(),
+                        "--chancery.mail.security=none",
+                        "--chancery.mail.from=accounts@office.example");
+        console = ConsoleFixture.connectTo(
+                ((WebServerApplicationContext) application).getWebServer().getPort());
+    }
+
+    @AfterEach
+    void assertCleanScreens() {
+        console.closePages();
+        assertThat(screens.findings()).isEmpty();
+    }
+
+    @AfterAll
+    static void stop() {
+        application.close();
+        mail.stop();
+    }
+
+    @Test
+    void administratorsManageStaffAndWorkers() throws Exception {
+        Page ann = console.openAnonymous("en", ColorScheme.LIGHT, 1280, 800);
+        acceptInvitation(ann, invitations.getFirst(), "ann");
+        ann.locator(".qr-code").waitFor();
+        screens.check(ann, "second-factor-setup", "en");
+        for (String path : List.of("login/complete", "users")) {
+            assertThat(ann.request().get(path).url())
+                    .as("before the second factor")
+                    .endsWith("/login");
+        }
+        setUpAuthenticator(ann);
+        assertThat(user(PASSWORD, "list").text()).contains("needs a second factor");
+        String token = createAdminToken(ann);
+        assertThat(CommandRun.nodes(console.address(), "ann", token, "propose", "remove voter-1")
+                        .text())
+                .contains("CHANCERY_NODE_TOKEN");
+
+        assertThat(user(
+                                token,
+                                "add",
+                                "he@office.example",
+                                "--name",
+                                "He Jing",
+                                "--department",
+                                "audit",
+                                "--role",
+                                "auditor")
+                        .text())
+                .contains("Waiting for approval", "was sent to")
+                .doesNotContain("chy_");
+        assertThat(lastMail()).contains("https://office.example/invitation#chy_");
+        Page bob = console.openAnonymous("zh-CN", ColorScheme.LIGHT, 1280, 800);
+        acceptInvitation(bob, invitations.getLast(), "bob");
+        setUpAuthenticator(bob);
+        bob.locator("nav a[href=users]").click();
+        bob.locator("#add-user summary").click();
+        bob.locator("#user-username").fill("liu");
+        bob.locator("#user-name").fill("刘洋");
+        submit(bob, "#user-department", "Tax Office");
+        bob.locator("#user-department-problem").waitFor();
+        screens.check(bob, "users-add", "zh-CN");
+        submit(bob, "#user-department", "tax");
+        assertThat(bob.locator("code.secret").textContent()).startsWith("https://office.example/invitation#");
+        bob.locator(".notice-note .primary").click();
+        bob.locator(".notice-note").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+        assertThat(user(token, "list").text())
+                .containsPattern("he@office.example +Invited")
+                .containsPattern("liu +Invited +department=tax roles=CLERK groups=tax");
+        assertThat(user(token, "reset", "liu").text()).contains("/invitation#chy_");
+
+        assertThat(user(token, "add", "robot", "--name", "Robot", "--department", "tax", "--worker")
+                        .exit())
+                .isZero();
+        String workerToken = match(
+                "chy_[\\w-]+", user(token, "add-token", "robot", "payments").text());
+        assertThat(fetchTasks(workerToken)).isEqualTo(200);
+        assertThat(user(workerToken, "list").text()).contains("This token may not");
+        ann.locator("nav a[href=users]").click();
+        ann.locator("td a:text-is('robot')").click();
+        ann.locator("#tokens td button").waitFor();
+        screens.check(ann, "users-one", "en");
+        ann.locator("#tokens td button").click();
+        ann.getByText("Token revoked").waitFor();
+        assertThat(fetchTasks(workerToken)).isEqualTo(401);
+
+        assertThat(user(token, "disable", "bob").text()).contains("Disabled");
+        assertThat(bob.request().get("users").url()).endsWith("/login");
+    }
+
+    @Test
+    void citizenRegistersRecoversAndClosesTheirAccount() throws Exception {
+        String address = "chen@example.org";
+        Page page = console.openAnonymous("zh-CN", ColorScheme.LIGHT, 1280, 800);
+        page.navigate("login");
+        confirmAddress(page, "register", address);
+        page.locator("#name").fill("陈思远");
+        submit(page, "#password", "password12345");
+        page.locator("#password-problem").waitFor();
+        screens.check(page, "register-password", "zh-CN");
+        submit(page, "#password", PASSWORD);
+        signIn(page, address, PASSWORD);
+
+        page.locator("nav a[href=account]").click();
+        page.locator("#add-authenticator summary").click();
+        submit(page, "#add-authenticator-current", PASSWORD);
+        String key = page.locator("code.secret").textContent();
+        String usedCode = code(key);
+        submit(page, "#code", usedCode);
+        page.locator("#remove-authenticator").waitFor();
+        page.locator("#change-password summary").click();
+        page.locator("#change-password-current").fill(PASSWORD);
+        submit(page, "#new-password", OTHER_PASSWORD);
+        page.waitForURL("**/login?done=PASSWORD_SET");
+
+        confirmAddress(page, "recover", address);
+        submit(page, "#password", PASSWORD);
+        signIn(page, address, PASSWORD);
+        submit(page, "#code", usedCode);
+        page.locator("#code-problem").waitFor();
+        screens.check(page, "second-factor-code", "zh-CN");
+        submit(
+                page,
+                "#code",
+                Awaitility.await()
+                        .atMost(Duration.ofSeconds(40))
+                        .until(() -> code(key), next -> !next.equals(usedCode)));
+
+        page.locator("nav a[href=account]").click();
+        page.locator("#close-account summary").click();
+        submit(page, "#close-account-current", PASSWORD);
+        signIn(page, address, PASSWORD);
+        page.waitForURL("**/login?error");
+    }
+
+    private static void confirmAddress(Page page, String link, String address) throws Exception {
+        page.locator("a[href=" + link + "]").click();
+        submit(page, "#email", address);
+        page.locator("#code").waitFor();
+        submit(page, "#code", match("\\d{8}", lastMail()));
+    }
+
+    private static void acceptInvitation(Page page, String link, String username) {
+        page.navigate(link);
+        submit(page, "#password", PASSWORD);
+        signIn(page, username, PASSWORD);
+    }
+
+    private static void signIn(Page page, String username, String password) {
+        page.waitForURL("**/login?done=*");
+        page.locator("input[name=username]").fill(username);
+        submit(page, "input[name=password]", password);
+    }
+
+    private static void setUpAuthenticator(Page page) throws Exception {
+        submit(page, "#code", code(page.locator("code.secret").textContent()));
+        page.locator("nav a[href=account]").waitFor();
+    }
+
+    private String createAdminToken(Page page) {
+        page.locator("nav a[href=account]").click();
+        page.locator("#new-token summary").click();
+        page.locator("#token-name").fill("laptop");
+        page.locator("input[value=ADMIN]").check();
+        submit(page, "#token-password", PASSWORD);
+        String token = page.locator("code.secret").textContent();
+        screens.check(page, "account-token", "en");
+        return token;
+    }
+
+    private static int fetchTasks(String token) throws Exception {
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            return client.send(
+                            HttpRequest.newBuilder(
+                                            URI.create(console.address() + "engine-rest/external-task/fetchAndLock"))
+                                    .header("Authorization", "Bearer " + token)
+                                    .header("Content-Type", "application/json")
+                                    .POST(HttpRequest.BodyPublishers.ofString("""
+                        {"workerId": "w", "maxTasks": 1, "topics": [{"topicName": "tax-pay", "lockDuration": 1000}]}"""))
+                                    .build(),
+                            HttpResponse.BodyHandlers.discarding())
+                    .statusCode();
+        }
+    }
+
+    private static String code(String key) throws Exception {
+        return new TimeBasedOneTimePasswordGenerator()
+                .generateOneTimePasswordString(new SecretKeySpec(new Base32().decode(key), "HmacSHA1"), Instant.now());
+    }
+
+    private static void submit(Page page, String selector, String value) {
+        page.locator(selector).fill(value);
+        page.locator(selector).press("Enter");
+    }
+
+    private static CommandRun user(String credential, String... subcommand) {
+        return CommandRun.user(console.address(), "ann", credential, subcommand);
+    }
+
+    private static String lastMail() throws Exception {
+        String text = mail.getReceivedMessages()[0].getContent().toString();
+        mail.purgeEmailFromAllMailboxes();
+        return text;
+    }
+
+    private static String match(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(text))
+                .group();
+    }
+}
