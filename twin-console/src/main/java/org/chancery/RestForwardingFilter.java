@@ -1,5 +1,6 @@
 package org.chancery;
 
+import org.chancery.engine.Permission;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -58,6 +59,7 @@ final class RestForwardingFilter implements Filter {
 
     /** Executes REST writes on a shard's leader. Bodies are bytes, so that encoding cannot change their numbers. */
     public interface RestWriteService extends AtMostOnceService {
+        @Permission(Permission.Check.NODE)
         @Command(value = "engine-rest.write", abandonOnLeaderChange = true)
         Optional<ForwardedResponse> write(ForwardedRequest request);
     }

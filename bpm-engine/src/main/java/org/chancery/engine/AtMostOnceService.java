@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.NODE;
 /**
  * A service whose {@linkplain Command commands} leave no record by which the next leader could deduplicate them. They
  * are sent only to a leader that has just answered a probe. If the response is lost, they fail with
@@ -11,8 +12,10 @@ package org.chancery.engine;
 public interface AtMostOnceService {
 
     /** Returns whether this node executes the commands now. Also answers other nodes' probes. */
+    @Permission(NODE)
     boolean isWritable();
 
     /** Returns whether this node should look for a leader. Once it is false, a waiting command returns empty. */
+    @Permission(NODE)
     boolean shouldForward();
 }

@@ -1,5 +1,9 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +27,7 @@ public interface CaseCertificationService {
     int MAX_REASON_LENGTH = 300;
 
     /** Returns a case's certification status. Available to any user who may see the case. */
+    @Permission(OBJECT)
     Certification get(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -35,6 +40,7 @@ public interface CaseCertificationService {
      * @throws EngineException.AlreadyDone if the deviation is already recorded
      * @throws EngineException.InvalidInput if the reason is invalid; the problem's field is {@code ground}
      */
+    @Permission(value = OBJECT, roles = {AUDITOR, ADMINISTRATOR}, denial = "deviation.not-authorised")
     @Command("certifications.propose")
     void propose(Actor actor, @RouteByCase String caseNumber, FindingRef deviation, String reason);
 
@@ -46,10 +52,12 @@ public interface CaseCertificationService {
      * @throws EngineException.NotFound if the deviation or proposal does not exist
      * @throws EngineException.AlreadyDone if the deviation is already recorded
      */
+    @Permission(value = OBJECT, roles = {AUDITOR, ADMINISTRATOR}, denial = "deviation.not-authorised")
     @Command("certifications.confirm")
     void confirm(Actor actor, @RouteByCase String caseNumber, FindingRef deviation, long proposal);
 
     /** Returns the file of certificates that witnesses signed when the case ended; empty if there is none yet. */
+    @Permission(OBJECT)
     Optional<String> certificates(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -59,6 +67,7 @@ public interface CaseCertificationService {
      *
      * @return empty if no local checker has made that finding yet
      */
+    @Permission(PUBLIC)
     Optional<FindingDescription> describe(ConformanceFinding finding);
 
     /**

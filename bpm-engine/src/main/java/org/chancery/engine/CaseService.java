@@ -1,5 +1,8 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Actor.Role.APPLICANT;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,7 @@ public interface CaseService {
      * @throws EngineException.AlreadyDone if the key was used for different data; the details contain the {@code case}
      * @return the case number
      */
+    @Permission(roles = APPLICANT, denial = "case.applicants-only")
     @Command(value = "cases.start", onRetry = "start")
     String start(Actor actor, String service, Map<String, Object> form, String idempotencyKey);
 
@@ -36,9 +40,11 @@ public interface CaseService {
      * Lists the cases visible to the user, newest first. {@code query} matches the number or title; an empty query
      * matches all.
      */
+    @Permission(OBJECT)
     List<Summary> list(Actor actor, String query, int offset, int limit);
 
     /** Returns a case, limited to what the user may see. */
+    @Permission(OBJECT)
     View view(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -47,15 +53,18 @@ public interface CaseService {
      * @param leaf index of the record, as returned by {@link #auditTrail}
      * @throws EngineException.NotFound if the case has no record at that index
      */
+    @Permission(OBJECT)
     View view(Actor actor, @RouteByCase String caseNumber, long leaf);
 
     /** Returns every transition of the case with its ledger index, oldest first. */
+    @Permission(OBJECT)
     List<Step> auditTrail(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Returns the receipt for one of the case's records. It discloses the committed values that the user may see,
      * including personal fields. The others are withheld, but their positions are proven.
      */
+    @Permission(OBJECT)
     Receipt receipt(Actor actor, @RouteByCase String caseNumber, long leaf);
 
     /**
@@ -63,12 +72,14 @@ public interface CaseService {
      *
      * @throws EngineException.NotFound if the case has no record at that index
      */
+    @Permission(OBJECT)
     List<DecisionReevaluation> reevaluateDecisions(Actor actor, @RouteByCase String caseNumber, long leaf);
 
     /**
      * Exports the case for third parties: the receipts of all its records, with the form values that the user may see.
      * Personal fields and other withheld values are not disclosed, but their positions are proven.
      */
+    @Permission(OBJECT)
     CaseProofPage proofPage(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -76,6 +87,7 @@ public interface CaseService {
      * leaf belongs to no case or the case has no status record. Needs no authorisation, because records do not identify
      * people.
      */
+    @Permission(PUBLIC)
     Optional<Receipt> latestStatus(long leaf);
 
     /** The public status of a case. */

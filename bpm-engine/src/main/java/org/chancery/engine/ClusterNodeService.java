@@ -1,5 +1,7 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Actor.Role.AUDITOR;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +14,7 @@ import org.chancery.ledger.ClusterMembership;
 public interface ClusterNodeService {
 
     /** Returns the nodes and the latest change requests. Restricted to administrators and auditors. */
+    @Permission(roles = {ADMINISTRATOR, AUDITOR}, denial = "nodes.administrators-only")
     Overview overview(Actor actor);
 
     /**
@@ -22,9 +25,11 @@ public interface ClusterNodeService {
      * @throws EngineException.NotPermitted if the user is not authorised or the change cannot be applied; the code
      *     gives the reason, and {@code nodes.no-quorum} lists the unreachable nodes
      */
+    @Permission(roles = ADMINISTRATOR, denial = "nodes.administrators-only")
     String propose(Actor actor, List<String> changes);
 
     /** Withdraws or declines a change request. */
+    @Permission(roles = ADMINISTRATOR, denial = "nodes.administrators-only")
     void decline(Actor actor, String requestNumber);
 
     /**
@@ -34,6 +39,7 @@ public interface ClusterNodeService {
      * @throws EngineException.NotPermitted as for {@link #propose}; {@code nodes.same-person} or
      *     {@code nodes.same-member} if a different user or sign-in node is required
      */
+    @Permission(roles = ADMINISTRATOR, denial = "nodes.administrators-only")
     void confirm(Actor actor, String requestNumber, List<String> changes);
 
     /** The state of a change request. */

@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  * an {@link AtMostOnceService}. All other methods are served from local state.
  *
  * <p>The method's first record carries the command's id, so the next leader can see whether it has run. Arguments and
- * result travel between nodes as JSON. The implementation checks the caller's permissions.
+ * result travel between nodes as JSON. See also {@link Permission}.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -1,5 +1,7 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.Permission.Check.OBJECT;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -37,6 +39,7 @@ public interface DocumentService {
      *
      * @throws EngineException.NotPermitted unless the user is the assignee or their substitute
      */
+    @Permission(OBJECT)
     Optional<Draft> findDraft(Actor actor, @RouteById String taskId);
 
     /**
@@ -48,13 +51,16 @@ public interface DocumentService {
      * @throws EngineException.NotPermitted if the user is not the assignee, the draft exceeds the maximum form size, or
      *     their {@link UploadQuota} is exhausted; the previous draft is retained
      */
+    @Permission(OBJECT)
     @Command("documents.save-draft")
     void saveDraft(Actor actor, @RouteById String taskId, Map<String, Object> values);
 
     /** Returns the case's documents and comments that the user may see. */
+    @Permission(OBJECT)
     DocumentSet documentSet(Actor actor, @RouteByCase String caseNumber);
 
     /** Returns the policy for accepted documents. */
+    @Permission(PUBLIC)
     DocumentPolicy policy();
 
     /**
@@ -67,6 +73,7 @@ public interface DocumentService {
      * @throws EngineException.NotPermitted also if the document violates the {@link #policy} or could not be scanned
      * @throws EngineException.AlreadyDone if the user has already attached an identical document
      */
+    @Permission(OBJECT)
     @Command("documents.attach")
     String attachAbout(Actor actor, @RouteByCase String caseNumber, String name, byte[] content, Set<String> about);
 
@@ -80,9 +87,11 @@ public interface DocumentService {
      *
      * @throws EngineException.NotPermitted unless it is shown in the user's {@link #documentSet}
      */
+    @Permission(OBJECT)
     Content content(Actor actor, @RouteByCase String caseNumber, String documentId);
 
     /** Withdraws the user's own document from an open case. It remains listed as withdrawn. */
+    @Permission(OBJECT)
     @Command("documents.withdraw-document")
     void withdrawDocument(Actor actor, @RouteByCase String caseNumber, String documentId);
 
@@ -95,6 +104,7 @@ public interface DocumentService {
      * @throws EngineException.NotPermitted if the actor or a mentioned user does not work on the case, or
      *     {@link #MAX_COMMENTS} or the actor's {@link UploadQuota} is exceeded
      */
+    @Permission(OBJECT)
     @Command("documents.comment")
     String commentAbout(
             Actor actor, @RouteByCase String caseNumber, String text, List<Actor> mentioned, Set<String> about);
@@ -105,6 +115,7 @@ public interface DocumentService {
     }
 
     /** Withdraws the user's own comment and its mentions. It remains listed as withdrawn. */
+    @Permission(OBJECT)
     @Command("documents.withdraw-comment")
     void withdrawComment(Actor actor, @RouteByCase String caseNumber, String commentId);
 
@@ -112,16 +123,20 @@ public interface DocumentService {
      * Returns up to {@link #MAX_MENTIONS} mentions of the user in cases they still work on, sorted by
      * {@link #UNREAD_FIRST}.
      */
+    @Permission(OBJECT)
     List<Mention> mentions(Actor actor);
 
     /** Returns the number of the user's unread {@link #mentions}. */
+    @Permission(OBJECT)
     int unreadMentions(Actor actor);
 
     /** Marks the user's mentions in a case as read. */
+    @Permission(OBJECT)
     @Command("documents.mark-mentions-read")
     void markMentionsRead(Actor actor, @RouteByCase String caseNumber);
 
     /** Sets an open case's internal status for the actor's organisation. The public status is unchanged. */
+    @Permission(OBJECT)
     @Command("documents.set-internal-status")
     void setInternalStatus(Actor actor, @RouteByCase String caseNumber, InternalStatus status);
 

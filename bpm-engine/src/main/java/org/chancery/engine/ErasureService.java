@@ -1,5 +1,7 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Actor.Role.DATA_OFFICER;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,18 +25,21 @@ public interface ErasureService {
      * Returns the subjects of the case's personal fields, plus the applicant if the case has documents, in no
      * particular order. Restricted to data officers.
      */
+    @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
     List<DataSubject> dataSubjects(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Returns the holds that currently prevent erasing this person. An applicant's key is shared by all their cases, so
      * any of them may impose a hold.
      */
+    @Permission(OBJECT)
     List<Hold> holds(Actor actor, String caseNumber, String personId);
 
     /**
      * Returns the readable documents and comments of the affected cases, and whether the erasure would make each
      * unreadable. Grouped by case, oldest first. Restricted to data officers; content is not disclosed.
      */
+    @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
     List<AffectedDocument> affectedDocuments(Actor actor, String caseNumber, String personId);
 
     /**
@@ -47,10 +52,12 @@ public interface ErasureService {
      * @throws EngineException.NotPermitted {@code erasure.held} if a hold applies and is not overridden; the details
      *     list the {@code cases}
      */
+    @Permission(OBJECT)
     @Command("erasures.request")
     String request(Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds);
 
     /** Withdraws a request (as its requester) or declines it (as a data officer who is not the applicant). */
+    @Permission(OBJECT)
     @Command("erasures.decline")
     void decline(Actor actor, String erasureId);
 
@@ -63,6 +70,7 @@ public interface ErasureService {
      * @throws EngineException.NotPermitted {@code erasure.held} if a hold applies that the request did not override,
      *     including a case submitted after the request
      */
+    @Permission(value = OBJECT, roles = DATA_OFFICER, denial = "erasure.officers-only")
     @Command(value = "erasures.confirm", onRetry = "get")
     Erasure confirm(Actor actor, String erasureId);
 
@@ -70,6 +78,7 @@ public interface ErasureService {
      * Lists up to 500 erasures, undecided ones first, then newest first. Data officers see all of them; other users see
      * their own.
      */
+    @Permission(OBJECT)
     List<Erasure> list(Actor actor);
 
     /** @throws EngineException.NotFound unless the erasure is in the user's {@link #list} */
@@ -87,6 +96,7 @@ public interface ErasureService {
      *
      * @throws EngineException.NotFound if the erasure has not been executed yet
      */
+    @Permission(OBJECT)
     Receipt certificate(Actor actor, String erasureId);
 
     /**

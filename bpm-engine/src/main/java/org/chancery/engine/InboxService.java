@@ -1,5 +1,9 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Permission.Check.SELF;
+import static org.chancery.engine.Actor.Role.CLERK;
+import static org.chancery.engine.Actor.Role.SUPERVISOR;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -26,15 +30,19 @@ public interface InboxService {
     int MAX_SEARCH_RESULTS = 20;
 
     /** @param offset the number of rows to skip */
+    @Permission(OBJECT)
     Page page(Actor actor, Filter filter, Sort sort, int offset, int limit);
 
     /** Returns the exact number of tasks matching each filter. */
+    @Permission(OBJECT)
     List<Integer> counts(Actor actor, List<Filter> filters);
 
     /** Returns the ids of all matching tasks, from which the UI detects added and removed tasks. */
+    @Permission(OBJECT)
     TaskIdSet ids(Actor actor, Filter filter);
 
     /** Returns those of the given tasks that are open and visible to the user, in no particular order. */
+    @Permission(OBJECT)
     List<Row> rows(Actor actor, Set<String> taskIds);
 
     /**
@@ -44,9 +52,11 @@ public interface InboxService {
      *
      * @return at most {@link #MAX_SEARCH_RESULTS} cases, from the newest 500 matches in each shard
      */
+    @Permission(OBJECT)
     List<CaseService.Summary> searchCases(Actor actor, String search);
 
     /** Returns the filter and sort options that currently apply to the user's tasks. */
+    @Permission(OBJECT)
     FilterOptions filterOptions(Actor actor);
 
     /**
@@ -61,6 +71,7 @@ public interface InboxService {
     }
 
     /** Returns whether a task is open, available to the user and not excluded by separation of duties. */
+    @Permission(OBJECT)
     boolean canClaim(Actor actor, @RouteById String taskId);
 
     /**
@@ -70,6 +81,7 @@ public interface InboxService {
      *
      * @throws EngineException.AlreadyDone if the current assignee is not the one that the move expects
      */
+    @Permission(OBJECT)
     @Command("inboxes.move")
     void move(Actor actor, Move move);
 
@@ -78,9 +90,11 @@ public interface InboxService {
      *
      * @throws EngineException the error that the move would currently fail with
      */
+    @Permission(OBJECT)
     void validateMove(Actor actor, Move move);
 
     /** Returns the user's filters and those shared with their departments, sorted by name. */
+    @Permission(OBJECT)
     List<SavedFilter> savedFilters(Actor actor);
 
     /**
@@ -90,16 +104,20 @@ public interface InboxService {
      * @throws EngineException.InvalidInput if it contains search text, which could be personal data that an erasure
      *     would miss
      */
+    @Permission(value = OBJECT, roles = {CLERK, SUPERVISOR}, denial = "task.inbox-staff")
     @Command("inboxes.save-filter")
     void saveFilter(Actor actor, String name, String group, Filter filter, Sort sort);
 
     /** Deletes the user's own saved filter or, for a supervisor, one shared with their department. */
+    @Permission(OBJECT)
     @Command("inboxes.delete-filter")
     void deleteFilter(Actor actor, String savedId);
 
     /** Returns whether the user wants the {@linkplain #claimNext next task} opened after completing one. */
+    @Permission(SELF)
     boolean isAutoAdvance(Actor actor);
 
+    @Permission(value = SELF, roles = {CLERK, SUPERVISOR}, denial = "task.inbox-staff")
     @Command("inboxes.set-auto-advance")
     void setAutoAdvance(Actor actor, boolean enabled);
 

@@ -1,5 +1,8 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Permission.Check.SELF;
+import static org.chancery.engine.Permission.Check.NODE;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -89,6 +92,7 @@ public interface LoginService {
             String id, String person, String name, String credential, Instant added, Optional<PasskeyUse> lastUse) {}
 
     /** Records a node's report as one {@code logins} transition that identifies no user. */
+    @Permission(NODE)
     @Command("logins.record")
     void record(Report report);
 
@@ -98,27 +102,34 @@ public interface LoginService {
      * @param person the user to filter by; empty for all
      * @param count capped at 200
      */
+    @Permission(OBJECT)
     List<NodeEntry> entries(Actor actor, Optional<String> person, boolean failuresOnly, int first, int count);
 
     /** Returns whether any node has reported that the session ended. */
+    @Permission(NODE)
     boolean hasEnded(String login);
 
     /**
      * Returns the user's last reported {@link FederatedAccount} data; empty if there is none or the user was erased.
      */
+    @Permission(NODE)
     Optional<String> findFederatedAccount(String person);
 
     /** Adds a passkey for the actor. */
+    @Permission(SELF)
     @Command("logins.add-passkey")
     void addPasskey(Actor actor, String id, String name, String credential);
 
     /** @throws EngineException.NotFound unless the passkey belongs to the actor */
+    @Permission(SELF)
     @Command("logins.remove-passkey")
     void removePasskey(Actor actor, String id);
 
     /** Returns the actor's passkeys, oldest first. */
+    @Permission(SELF)
     List<Passkey> passkeys(Actor actor);
 
     /** Finds a passkey for authentication; empty if it does not exist or its row was tampered with. */
+    @Permission(NODE)
     Optional<Passkey> findPasskey(String id);
 }

@@ -1,5 +1,8 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Actor.Role.ANALYST;
 import java.util.List;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
@@ -7,6 +10,7 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 public interface ModelCheckService {
 
     /** Validates the files. Read-only; requires read access to {@link DraftService}. */
+    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
     Result check(Actor actor, ModelFiles files);
 
     /**

@@ -1,5 +1,9 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Permission.Check.NODE;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -13,9 +17,11 @@ import java.util.function.Predicate;
 public interface ModelService {
 
     /** Returns the latest version of every service that an applicant may start. */
+    @Permission(PUBLIC)
     List<Service> services();
 
     /** Returns all deployed process versions, newest first. */
+    @Permission(NODE)
     List<Version> versions();
 
     /**
@@ -27,6 +33,7 @@ public interface ModelService {
      * @throws EngineException.NotPermitted unless the actor is an analyst or administrator and the node allows
      *     {@linkplain EngineConfig#directDeployment direct deployments}; see {@link ReleaseService}
      */
+    @Permission(roles = {ANALYST, ADMINISTRATOR}, denial = "model.deploy-not-permitted")
     @Command(value = "models.deploy", onRetry = "findDeployed")
     List<Version> deploy(Actor actor, String name, Map<String, byte[]> resources);
 
@@ -42,9 +49,11 @@ public interface ModelService {
     }
 
     /** Returns the BPMN 2.0 XML of a process definition. */
+    @Permission(PUBLIC)
     String diagram(@RouteById String definitionId);
 
     /** Returns the model file of any type with this SHA-256 (base64url, as in records). */
+    @Permission(NODE)
     Optional<byte[]> findByHash(String sha256);
 
     /**
@@ -53,9 +62,11 @@ public interface ModelService {
      *
      * @param sha256 unpadded base64url, as in records
      */
+    @Permission(PUBLIC)
     Optional<byte[]> findPublicByHash(String sha256);
 
     /** Returns the form-js schema for a key, as deployed with that definition. */
+    @Permission(PUBLIC)
     String form(@RouteById String definitionId, String formKey);
 
     /**
@@ -65,6 +76,7 @@ public interface ModelService {
      * @return text by key, such as {@code element.<id>}, {@code field.<key>} or {@code option.<key>.<value>}; empty if
      *     none were deployed
      */
+    @Permission(PUBLIC)
     Map<String, String> texts(@RouteById String definitionId, String languageTag);
 
     /**

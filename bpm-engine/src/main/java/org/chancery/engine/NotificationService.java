@@ -1,5 +1,8 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.Permission.Check.SELF;
+import static org.chancery.engine.Permission.Check.NODE;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -36,25 +39,31 @@ public interface NotificationService {
             .reversed();
 
     /** Returns up to {@link #MAX_RESULTS} of the user's notifications, newest first. */
+    @Permission(SELF)
     List<CaseNotification> list(Actor actor, int limit);
 
     /** Returns the number of the user's unread notifications. */
+    @Permission(SELF)
     int unreadCount(Actor actor);
 
     /**
      * @param ids {@linkplain CaseNotification#id notification ids}; those already read or belonging to other users are
      *     ignored
      */
+    @Permission(SELF)
     @Command("notifications.mark-read")
     void markRead(Actor actor, Set<String> ids);
 
     /** Returns the names of this node's channels. */
+    @Permission(PUBLIC)
     List<String> channels();
 
     /** Returns the user's verified contacts; empty once the user is erased. */
+    @Permission(SELF)
     List<Contact> contacts(Actor actor);
 
     /** Returns the user's addresses awaiting verification, at most one per channel. */
+    @Permission(SELF)
     List<Contact> unverifiedContacts(Actor actor);
 
     /**
@@ -67,6 +76,7 @@ public interface NotificationService {
      * @throws EngineException.NotPermitted if the user has no case (erasure is only possible through a case), has
      *     already requested {@link #MAX_CODES_PER_DAY} codes, or the channel immediately rejects the code
      */
+    @Permission(SELF)
     @Command("notifications.request-verification")
     void requestVerification(Actor actor, Contact contact);
 
@@ -77,6 +87,7 @@ public interface NotificationService {
      * @throws EngineException.InvalidInput if the code is wrong or no longer valid; it expires after
      *     {@link #CODE_VALIDITY} or five wrong attempts
      */
+    @Permission(SELF)
     @Command("notifications.confirm-contact")
     void confirmContact(Actor actor, String channel, String code);
 
@@ -85,10 +96,12 @@ public interface NotificationService {
      *
      * @throws EngineException.NotPermitted from the sharded engine, unless the address is among the {@link #contacts}
      */
+    @Permission(NODE)
     @Command("notifications.replicate-contact")
     void replicateContact(Actor actor, Contact contact);
 
     /** Stops sending to the user through a channel and invalidates its verification code. */
+    @Permission(SELF)
     @Command("notifications.unsubscribe")
     void unsubscribe(Actor actor, String channel);
 

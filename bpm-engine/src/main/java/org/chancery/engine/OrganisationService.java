@@ -1,5 +1,8 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Permission.Check.NODE;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,17 +26,21 @@ public interface OrganisationService {
      *
      * @param toPersonId an {@linkplain #enrol enrolled} user who could claim the task
      */
+    @Permission(OBJECT)
     @Command("organisation.assign")
     void assign(Actor actor, @RouteById String taskId, String toPersonId);
 
     /** Permanently transfers the actor's task to a user to whom it could be {@linkplain #assign assigned}. */
+    @Permission(OBJECT)
     @Command("organisation.delegate")
     void delegate(Actor actor, @RouteById String taskId, String toPersonId);
 
     /** Returns the ids of the users to whom the actor can transfer the task; empty if they may not transfer it. */
+    @Permission(OBJECT)
     List<String> eligibleAssignees(Actor actor, @RouteById String taskId);
 
     /** Returns the actor's permissions on a task that they can open or assign. */
+    @Permission(OBJECT)
     TaskPermissions taskPermissions(Actor actor, @RouteById String taskId);
 
     /**
@@ -41,25 +48,31 @@ public interface OrganisationService {
      * {@link Actor}, this is reserved for the account store. Nothing is recorded if nothing has changed. Users who have
      * never been in a group are not listed.
      */
+    @Permission(NODE)
     @Command("organisation.enrol")
     void enrol(List<Actor> people);
 
     /** Returns the whole chart for administrators and auditors, and the user's own organisation for others. */
+    @Permission(OBJECT)
     OrgChart chart(Actor actor);
 
     /** Adds a department or replaces the one with the same code. Only administrators may change the chart. */
+    @Permission(roles = ADMINISTRATOR, denial = "person.chart-administrators")
     @Command("organisation.save-department")
     void saveDepartment(Actor administrator, Department department);
 
     /** Adds a position or replaces the one with the same code. */
+    @Permission(roles = ADMINISTRATOR, denial = "person.chart-administrators")
     @Command("organisation.save-position")
     void savePosition(Actor administrator, Position position);
 
     /** Removes a department, which must have no positions. */
+    @Permission(roles = ADMINISTRATOR, denial = "person.chart-administrators")
     @Command("organisation.remove-department")
     void removeDepartment(Actor administrator, String code);
 
     /** Removes a position, which must be vacant. */
+    @Permission(roles = ADMINISTRATOR, denial = "person.chart-administrators")
     @Command("organisation.remove-position")
     void removePosition(Actor administrator, String code);
 
@@ -67,6 +80,7 @@ public interface OrganisationService {
      * @param position the position code; empty for none
      * @param onDuty false for a user who takes no tasks, e.g. one who has left
      */
+    @Permission(roles = ADMINISTRATOR, denial = "person.chart-administrators")
     @Command("organisation.assign-position")
     void assignPosition(Actor administrator, String personId, String position, boolean onDuty);
 
@@ -74,17 +88,21 @@ public interface OrganisationService {
      * Lets a colleague in the same organisation see and do an absent user's work. Restricted to the absent user, their
      * supervisor and administrators. A user cannot be absent and a deputy at the same time.
      */
+    @Permission(OBJECT)
     @Command("organisation.create-substitution")
     void createSubstitution(Actor actor, SubstitutionTerms terms);
 
     /** Ends a substitution now. Restricted to its deputy and users who could have created it. */
+    @Permission(OBJECT)
     @Command("organisation.end-substitution")
     void endSubstitution(Actor actor, String id);
 
     /** Returns the substitutions that the user could end, including those of the last 30 days, latest first. */
+    @Permission(OBJECT)
     List<Substitution> substitutions(Actor actor);
 
     /** Returns the ids of the users for whom the actor may appoint a deputy. */
+    @Permission(OBJECT)
     List<String> substitutableUsers(Actor actor);
 
     /**

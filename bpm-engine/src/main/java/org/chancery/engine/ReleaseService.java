@@ -1,5 +1,11 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.Permission.Check.SELF;
+import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Actor.Role.ANALYST;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -32,6 +38,7 @@ public interface ReleaseService {
      *     does not cover cases that must be migrated immediately
      * @throws EngineException.InvalidInput for the field {@code ground}, {@code effective} or {@code cutOver}
      */
+    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
     @Command("releases.propose")
     String propose(Actor actor, Terms terms, Evidence evidence);
 
@@ -40,6 +47,7 @@ public interface ReleaseService {
      *
      * @throws EngineException.NotPermitted with the code from {@link #approvalBlocker}
      */
+    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
     @Command("releases.approve")
     void approve(Actor actor, String releaseId);
 
@@ -48,10 +56,12 @@ public interface ReleaseService {
      *
      * @param reason public, like the proposal's reason
      */
+    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
     @Command("releases.send-back")
     void sendBack(Actor actor, String releaseId, String reason);
 
     /** Withdraws a proposal before approval. Restricted to its proposer and the draft's editor. */
+    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
     @Command("releases.withdraw")
     void withdraw(Actor actor, String releaseId);
 
@@ -61,13 +71,16 @@ public interface ReleaseService {
      *
      * @param reason public, like the proposal's reason
      */
+    @Permission(roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
     @Command("releases.revoke")
     void revoke(Actor actor, String releaseId, String reason);
 
     /** Returns the problems that currently prevent proposing the revision that the evidence covers. */
+    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
     List<Blocker> proposalBlockers(Actor actor, Evidence evidence);
 
     /** Returns the problem, if any, that currently prevents this user from approving the release. */
+    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
     Optional<Blocker> approvalBlocker(Actor actor, String releaseId);
 
     /**
@@ -76,24 +89,31 @@ public interface ReleaseService {
      *
      * @param renamed see {@link Terms#renamed}
      */
+    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
     List<Mapping> mappings(Actor actor, ModelRevisionRef.DraftRevision revision, Map<String, String> renamed);
 
     /** Returns the draft's releases, newest first. */
+    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
     List<Release> listByDraft(Actor actor, String draft);
 
     /** Returns releases awaiting approval or their date, and failed ones whose draft is open, oldest first. */
+    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
     List<Release> pending(Actor actor);
 
     /** Returns the progress of the release's case migration across all shards. */
+    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
     Progress progress(Actor actor, String releaseId);
 
     /** Returns the bundled services that were not deployed because they would replace the office's own release. */
+    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
     List<BundledService> skippedBundles(Actor actor);
 
     /** Returns each version of a process with the period in which it was active, newest first. */
+    @Permission(PUBLIC)
     List<Period> periods(String service);
 
     /** Returns proof of the version active at a given time; empty before the first version or in the future. */
+    @Permission(PUBLIC)
     Optional<Proof> proveActiveVersion(String service, Instant at);
 
     /**
@@ -101,10 +121,12 @@ public interface ReleaseService {
      * an hour in total. This service, {@link DraftService#create}, {@link ModelService#deploy} and the REST API record
      * their own denials.
      */
+    @Permission(SELF)
     @Command("releases.record-denied-attempt")
     void recordDeniedAttempt(Actor actor, EntryPoint entryPoint);
 
     /** Returns the latest 100 denied attempts. Restricted to auditors and administrators. */
+    @Permission(roles = {AUDITOR, ADMINISTRATOR}, denial = "audit.auditors-only")
     List<DeniedAttempt> deniedAttempts(Actor actor);
 
     /** Determines what happens to cases running under the replaced version. */

@@ -1,5 +1,7 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Actor.Role.SUPERVISOR;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +23,7 @@ public interface SlaService {
      *
      * @throws EngineException.NotFound if the case is not visible to the user
      */
+    @Permission(OBJECT)
     Optional<SlaStatus> status(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -28,6 +31,7 @@ public interface SlaService {
      *
      * @throws EngineException.NotFound if the case is not visible to the user
      */
+    @Permission(OBJECT)
     Optional<WaitState> waitState(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -38,6 +42,7 @@ public interface SlaService {
      *     the statutory limit has expired
      * @throws EngineException.AlreadyDone if the clock is already paused
      */
+    @Permission(OBJECT)
     @Command("sla.pause")
     void pause(Actor actor, @RouteByCase String caseNumber, SlaPolicy.PauseReason reason);
 
@@ -46,6 +51,7 @@ public interface SlaService {
      *
      * @throws EngineException.AlreadyDone if the clock is running
      */
+    @Permission(OBJECT)
     @Command("sla.resume")
     void resume(Actor actor, @RouteByCase String caseNumber);
 
@@ -55,6 +61,7 @@ public interface SlaService {
      *
      * @throws EngineException.AlreadyDone if it was already extended
      */
+    @Permission(OBJECT)
     @Command("sla.extend")
     void extend(Actor actor, @RouteByCase String caseNumber);
 
@@ -64,6 +71,7 @@ public interface SlaService {
      *
      * @throws EngineException.NotPermitted unless the actor is a supervisor
      */
+    @Permission(value = OBJECT, roles = SUPERVISOR, denial = "clock.supervisors-only")
     Page list(Actor supervisor, Watchlist watchlist, int offset, int limit);
 
     enum State {

@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.OBJECT;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -17,18 +18,23 @@ public interface UserTaskService {
             Comparator.comparing((Task task) -> task.due().orElse(Instant.MAX)).thenComparing(Task::created);
 
     /** Returns up to {@link #MAX_RESULTS} open tasks that the user has claimed or may claim, most urgent first. */
+    @Permission(OBJECT)
     List<Task> inbox(Actor actor);
 
     /** Returns the user's inbox tasks for one case. */
+    @Permission(OBJECT)
     List<Task> inbox(Actor actor, @RouteByCase String caseNumber);
 
     /** Returns a task with its form and the form's values. */
+    @Permission(OBJECT)
     Detail open(Actor actor, @RouteById String taskId);
 
     /** @throws EngineException.AlreadyDone if the task is assigned to another user */
+    @Permission(OBJECT)
     @Command("tasks.claim")
     void claim(Actor actor, @RouteById String taskId);
 
+    @Permission(OBJECT)
     @Command("tasks.release")
     void release(Actor actor, @RouteById String taskId);
 
@@ -42,6 +48,7 @@ public interface UserTaskService {
      * @throws EngineException.InvalidInput if the values are invalid for the form or concern an erased person in this
      *     case
      */
+    @Permission(OBJECT)
     @Command("tasks.complete")
     void complete(Actor actor, @RouteById String taskId, Map<String, Object> values);
 

@@ -38,6 +38,7 @@ class ShardedClusterIT extends ThreeNodeFixture {
 
     /** Reports where it was executed. */
     public interface LocationService extends AtMostOnceService {
+        @Permission(Permission.Check.NODE)
         @Command("test.locate")
         Optional<String> locate();
     }

@@ -68,8 +68,7 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public List<Cause> causes(Actor actor) {
-        return read(
-                actor,
+        return transactions.run(
                 connection -> new IncidentRepository(connection)
                         .findCauses().stream()
                                 .map(cause -> cause.withNote(notes.find(connection, cause.id())))
@@ -79,7 +78,7 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public List<Incident> incidents(Actor actor, String cause, int limit) {
-        return read(actor, connection -> {
+        return transactions.run( connection -> {
             IncidentRepository table = new IncidentRepository(connection);
             return table.cause(cause)
                     .map(found -> table.findByCause(found, Math.clamp(limit, 1, CaseService.MAX_RESULTS)))
@@ -89,7 +88,7 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public Optional<String> stackTrace(Actor actor, String incident) {
-        return read(actor, connection -> incidents.stackTrace(connection, incident));
+        return transactions.run( connection -> incidents.stackTrace(connection, incident));
     }
 
     @Override
@@ -104,7 +103,7 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public ExecutionState executionState(Actor actor, String caseNumber) {
-        return read(actor, connection -> {
+        return transactions.run( connection -> {
             CaseEntity file = cases.require(connection, caseNumber);
             ModificationRules rules = modifier.rules(file);
             boolean ended = file.endedAt().isPresent();
@@ -151,7 +150,7 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public List<Service> services(Actor actor) {
-        return read(actor, connection -> new RunningCaseQuery(connection).services());
+        return transactions.run( connection -> new RunningCaseQuery(connection).services());
     }
 
     @Override
@@ -169,7 +168,7 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public List<Mapping> mappings(Actor actor, Request migration) {
-        return read(actor, connection -> new CaseMigrator(connection, cases, files, migration).mappings(connection));
+        return transactions.run( connection -> new CaseMigrator(connection, cases, files, migration).mappings(connection));
     }
 
     @Override
@@ -188,19 +187,19 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public List<Batch> batches(Actor actor) {
-        return readBatches(actor, table -> table.findRecent(MAX_LISTED_BATCHES)).stream()
+        return readBatches( table -> table.findRecent(MAX_LISTED_BATCHES)).stream()
                 .map(BatchRepository.StoredBatch::batch)
                 .toList();
     }
 
     @Override
     public Optional<Batch> findBatch(Actor actor, String batch) {
-        return readBatches(actor, table -> table.findById(batch)).map(BatchRepository.StoredBatch::batch);
+        return readBatches( table -> table.findById(batch)).map(BatchRepository.StoredBatch::batch);
     }
 
     @Override
     public List<Failure> failures(Actor actor, String batch) {
-        return readBatches(actor, table -> table.findFailures(batch)).stream()
+        return readBatches( table -> table.findFailures(batch)).stream()
                 .map(BatchRepository.FailedItem::failure)
                 .toList();
     }
@@ -214,20 +213,13 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
         batchExecutor.start();
     }
 
-    private <T> T read(Actor actor, Function<Connection, T> query) {
-        OperationContext.requireRole(actor);
-        return transactions.run(query);
-    }
-
-    private <T> T readBatches(Actor actor, Function<BatchRepository, T> query) {
-        if (!actor.hasRole(Actor.Role.AUDITOR)) {
-            OperationContext.requireRole(actor);
-        }
-        return transactions.run(connection -> query.apply(new BatchRepository(connection)));
-    }
-
     private void change(Actor actor, Reason reason, BiConsumer<Connection, OperationContext> action) {
         OperationContext operation = OperationContext.of(actor, reason);
         operation.execute(transactions, connection -> action.accept(connection, operation));
+    }
+
+
+    private <T> T readBatches(Function<BatchRepository, T> query) {
+        return transactions.run(connection -> query.apply(new BatchRepository(connection)));
     }
 }

@@ -17,7 +17,6 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.conformance.FeelEvaluator;
-import org.chancery.engine.draft.WorkbenchPermissions;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.shard.JurisdictionMap;
 import org.chancery.engine.shard.LocalShardReplicas;
@@ -49,7 +48,6 @@ public final class DefaultBacktestService implements BacktestService {
 
     @Override
     public String start(Actor actor, Request request) {
-        WorkbenchPermissions.requireReadAccess(actor);
         String service = request.service();
         ModelRevisionRef.DeployedVersion baseline = models.findCurrentVersion(service)
                 .orElseThrow(() -> new NotPermitted("backtest.no-version", Map.of("service", service)));
@@ -85,7 +83,7 @@ public final class DefaultBacktestService implements BacktestService {
 
     @Override
     public void cancel(Actor actor, String run) {
-        BacktestJob job = requireJob(actor, run);
+        BacktestJob job = requireJob( run);
         if (!job.startedBy.equals(actor.personId()) && !actor.hasRole(Actor.Role.ADMINISTRATOR)) {
             throw new NotPermitted("backtest.not-owner", Map.of());
         }
@@ -94,17 +92,17 @@ public final class DefaultBacktestService implements BacktestService {
 
     @Override
     public Run get(Actor actor, String run) {
-        return requireJob(actor, run).snapshot();
+        return requireJob( run).snapshot();
     }
 
     @Override
     public Optional<Run> findLatest(Actor actor, ModelFiles files) {
-        return findRuns(actor, files).findFirst();
+        return findRuns( files).findFirst();
     }
 
     @Override
     public Optional<Summary> findLatestSummary(Actor actor, ModelFiles files) {
-        return findRuns(actor, files)
+        return findRuns( files)
                 .flatMap(run -> run.result().stream())
                 .findFirst()
                 .map(Result::summary);
@@ -112,26 +110,25 @@ public final class DefaultBacktestService implements BacktestService {
 
     @Override
     public List<CaseResult> cases(Actor actor, String run) {
-        return requireJob(actor, run).cases(CaseAccessPolicy.canSeeAllCases(actor));
+        return requireJob( run).cases(CaseAccessPolicy.canSeeAllCases(actor));
     }
 
-    private Stream<Run> findRuns(Actor actor, ModelFiles files) {
+    private Stream<Run> findRuns( ModelFiles files) {
         String hash = files.hash();
-        return jobs(actor).stream()
+        return jobs().stream()
                 .filter(job -> job.filesHash.equals(hash))
                 .filter(job -> models.findCurrentVersion(job.baseline.service()).equals(Optional.of(job.baseline)))
                 .map(BacktestJob::snapshot);
     }
 
-    private BacktestJob requireJob(Actor actor, String id) {
-        return jobs(actor).stream()
+    private BacktestJob requireJob( String id) {
+        return jobs().stream()
                 .filter(job -> job.id.equals(id))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("backtest", id));
     }
 
-    private synchronized List<BacktestJob> jobs(Actor actor) {
-        WorkbenchPermissions.requireReadAccess(actor);
+    private synchronized List<BacktestJob> jobs() {
         return List.copyOf(jobs);
     }
 }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.NotPermitted;
@@ -81,7 +80,6 @@ public final class CaseStarter {
     }
 
     String start(Actor actor, String service, Map<String, Object> entered, String idempotencyKey) {
-        actor.requireRole("case.applicants-only", Role.APPLICANT);
         IdempotencyKey requestKey = IdempotencyKey.of(actor, service, entered, idempotencyKey);
         return duplicates.findCaseNumber(requestKey, entered).orElseGet(() -> {
             for (int attempt = 1; ; attempt++) {

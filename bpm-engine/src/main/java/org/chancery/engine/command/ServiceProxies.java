@@ -1,5 +1,8 @@
 package org.chancery.engine.command;
 
+import java.util.stream.Stream;
+import org.chancery.engine.Permission;
+import java.lang.reflect.Method;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
@@ -32,15 +35,22 @@ public final class ServiceProxies implements EngineServices {
 
     private Object createProxy(Class<?> service) {
         Class<?> type = interfaces.apply(service);
+        List<Method> declared = Stream.of(service.getMethods()).filter(method -> method.isAnnotationPresent(Permission.class)).toList();
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
             if (method.getDeclaringClass() == Object.class) {
                 return method.getName().equals("equals") ? proxy == arguments[0] : method.invoke(service);
             }
+            List<Object> values = arguments == null ? List.of() : Arrays.asList(arguments);
             if (method.isDefault()) {
+                // A cross-shard override may read the shards before it calls any of them.
+                declared.stream()
+                        .filter(original -> original.getName().equals(method.getName())
+                                && Arrays.equals(original.getParameterTypes(), method.getParameterTypes()))
+                        .forEach(original -> AuthorizationInterceptor.authorize(original, values));
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
             return chain.invoke(
-                    new ServiceCall(service, method, arguments == null ? List.of() : Arrays.asList(arguments)));
+                    new ServiceCall(service, method, values));
         });
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.engine.command;
 
+import org.chancery.engine.Permission;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collections;
@@ -25,7 +26,8 @@ public final class ServiceRegistry implements ServiceInvoker {
     /**
      * Registers a service whose calls each concern one shard.
      *
-     * @throws IllegalArgumentException if the service or a command's name is taken, or a {@link Command} is declared wrongly
+     * @throws IllegalArgumentException if the service or a command's name is taken, or a {@link Command} or
+     *     {@link Permission} is missing or declared wrongly
      */
     public <T> void register(Class<T> type, T implementation) {
         register(type, implementation, type);
@@ -42,6 +44,11 @@ public final class ServiceRegistry implements ServiceInvoker {
                     proxied.isInterface() && Modifier.isPublic(proxied.getModifiers()),
                     proxied,
                     "must be a public interface");
+        }
+        for (Method method : type.getMethods()) {
+            if (Modifier.isAbstract(method.getModifiers())) {
+                require(AuthorizationInterceptor.isDeclared(method), method, "needs a @Permission that fits its roles and its Actor parameter");
+            }
         }
         require(
                 services.putIfAbsent(type, new Registration(type, implementation, crossShard)) == null,

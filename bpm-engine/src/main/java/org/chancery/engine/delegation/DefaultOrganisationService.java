@@ -6,14 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.OrganisationService;
-import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.organisation.OrgChartRepository;
@@ -196,7 +194,7 @@ public final class DefaultOrganisationService implements OrganisationService {
 
     @Override
     public void saveDepartment(Actor administrator, Department department) {
-        executeAsAdministrator(administrator, connection -> {
+        transactions.record(administrator, connection -> {
             OrgChartRepository chart = new OrgChartRepository(connection);
             new OrgChartValidator(chart).validate(department);
             chart.put(department);
@@ -210,7 +208,7 @@ public final class DefaultOrganisationService implements OrganisationService {
 
     @Override
     public void savePosition(Actor administrator, Position position) {
-        executeAsAdministrator(administrator, connection -> {
+        transactions.record(administrator, connection -> {
             OrgChartRepository chart = new OrgChartRepository(connection);
             new OrgChartValidator(chart).validate(position);
             chart.put(position);
@@ -225,7 +223,7 @@ public final class DefaultOrganisationService implements OrganisationService {
 
     @Override
     public void removeDepartment(Actor administrator, String code) {
-        executeAsAdministrator(administrator, connection -> {
+        transactions.record(administrator, connection -> {
             OrgChartRepository chart = new OrgChartRepository(connection);
             if (chart.positions().stream()
                     .anyMatch(position -> position.department().equals(code))) {
@@ -241,7 +239,7 @@ public final class DefaultOrganisationService implements OrganisationService {
     /** Removes a vacant position. Removing an occupied one would lift its holders' restrictions. */
     @Override
     public void removePosition(Actor administrator, String code) {
-        executeAsAdministrator(administrator, connection -> {
+        transactions.record(administrator, connection -> {
             if (new StaffRepository(connection)
                     .findAll().stream().map(Member::position).anyMatch(code::equals)) {
                 throw new NotPermitted("person.position-in-use", Map.of());
@@ -255,7 +253,7 @@ public final class DefaultOrganisationService implements OrganisationService {
 
     @Override
     public void assignPosition(Actor administrator, String personId, String position, boolean onDuty) {
-        executeAsAdministrator(administrator, connection -> {
+        transactions.record(administrator, connection -> {
             StaffRepository staff = new StaffRepository(connection);
             Member member = staff.find(personId).orElseThrow(() -> new NotFound("person", personId));
             List<Position> available = chartOf(
@@ -271,11 +269,6 @@ public final class DefaultOrganisationService implements OrganisationService {
                     .withCommitment("position", position)
                     .withCommitment("onDuty", String.valueOf(onDuty));
         });
-    }
-
-    private void executeAsAdministrator(Actor actor, Function<Connection, BusinessTransition> command) {
-        actor.requireRole("person.chart-administrators", Role.ADMINISTRATOR);
-        transactions.record(actor, command);
     }
 
     private static List<String> sorted(Set<String> codes) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
@@ -35,7 +34,6 @@ public record DefaultDraftService(
 
     @Override
     public String createFromVersion(Actor actor, ModelRevisionRef.DeployedVersion base, String title) {
-        WorkbenchPermissions.requireWriteAccess(actor);
         return createDraft(
                 actor,
                 base.service(),
@@ -59,7 +57,6 @@ public record DefaultDraftService(
 
     @Override
     public String create(Actor actor, String service, String title, Map<String, String> files) {
-        WorkbenchPermissions.requireWriteAccess(actor);
         return createDraft(
                 actor,
                 DraftContentLimits.requireServiceKey(service),
@@ -92,7 +89,7 @@ public record DefaultDraftService(
     @Override
     public void save(
             Actor actor, ModelRevisionRef.DraftRevision after, Map<String, String> written, Set<String> removed) {
-        write(actor, connection -> {
+        transactions.execute(actor, connection -> {
             Draft draft = lockAsEditor(connection, actor, after.draft());
             if (draft.revision() != after.revision()) {
                 throw new AlreadyDone("workbench.saved-meanwhile", Map.of("at", draft.changedAt()));
@@ -106,7 +103,7 @@ public record DefaultDraftService(
 
     @Override
     public void restore(Actor actor, ModelRevisionRef.DraftRevision earlier) {
-        write(actor, connection -> {
+        transactions.execute(actor, connection -> {
             Draft draft = lockAsEditor(connection, actor, earlier.draft());
             DraftRevisionRepository revisions = new DraftRevisionRepository(connection);
             ModelFiles before = revisions.files(draft.latestRevision());
@@ -132,7 +129,7 @@ public record DefaultDraftService(
 
     @Override
     public void nameRevision(Actor actor, ModelRevisionRef.DraftRevision revision, String name) {
-        write(actor, connection -> {
+        transactions.execute(actor, connection -> {
             lockAsEditor(connection, actor, revision.draft());
             new DraftRevisionRepository(connection)
                     .setName(revision, DraftContentLimits.requireText(name, MAX_NAME_LENGTH));
@@ -142,7 +139,7 @@ public record DefaultDraftService(
 
     @Override
     public void takeOver(Actor actor, String draft) {
-        write(actor, connection -> {
+        transactions.execute(actor, connection -> {
             DraftRepository drafts = new DraftRepository(connection);
             if (!drafts.lockOpen(draft).editor().equals(actor.personId())) {
                 drafts.setEditor(draft, actor.personId());
@@ -153,7 +150,7 @@ public record DefaultDraftService(
 
     @Override
     public void discard(Actor actor, String draft) {
-        write(actor, connection -> {
+        transactions.execute(actor, connection -> {
             lockAsEditor(connection, actor, draft);
             new DraftRepository(connection).setState(draft, State.DISCARDED, clock.instant());
             record(connection, transition("model-draft-discarded", draft));
@@ -162,7 +159,6 @@ public record DefaultDraftService(
 
     @Override
     public String addComment(Actor actor, String draft, String file, String element, String text) {
-        WorkbenchPermissions.requireReadAccess(actor);
         String validText = DraftContentLimits.requireText(text, MAX_COMMENT_LENGTH);
         DraftContentLimits.requireAtMost(element.length(), DraftContentLimits.MAX_ID_LENGTH, "workbench.text-length");
         return transactions.executeWithId(actor, (connection, id) -> {
@@ -194,7 +190,7 @@ public record DefaultDraftService(
 
     @Override
     public void resolveComment(Actor actor, String draft, String comment) {
-        write(actor, connection -> {
+        transactions.execute(actor, connection -> {
             new DraftRepository(connection).lockOpen(draft);
             DraftCommentRepository comments = new DraftCommentRepository(connection, draft);
             Comment target = comments.findAll().stream()
@@ -210,7 +206,6 @@ public record DefaultDraftService(
 
     @Override
     public List<Draft> list(Actor actor) {
-        WorkbenchPermissions.requireReadAccess(actor);
         return transactions.run(connection -> {
             DraftRepository drafts = new DraftRepository(connection);
             return Stream.concat(drafts.findOpen().stream(), drafts.findClosed().stream())
@@ -220,19 +215,16 @@ public record DefaultDraftService(
 
     @Override
     public Draft get(Actor actor, String id) {
-        WorkbenchPermissions.requireReadAccess(actor);
         return transactions.run(connection -> new DraftRepository(connection).get(id));
     }
 
     @Override
     public List<Revision> revisions(Actor actor, String draft) {
-        WorkbenchPermissions.requireReadAccess(actor);
         return transactions.run(connection -> new DraftRevisionRepository(connection).findAll(draft));
     }
 
     @Override
     public List<Comment> comments(Actor actor, String draft) {
-        WorkbenchPermissions.requireReadAccess(actor);
         return transactions.run(connection -> new DraftCommentRepository(connection, draft).findAll());
     }
 
@@ -258,11 +250,6 @@ public record DefaultDraftService(
             throw new NotPermitted("workbench.other-editor", Map.of("by", draft.editor()));
         }
         return draft;
-    }
-
-    private void write(Actor actor, Consumer<Connection> change) {
-        WorkbenchPermissions.requireWriteAccess(actor);
-        transactions.execute(actor, change);
     }
 
     private BusinessTransition transition(String type, String draft) {

@@ -15,15 +15,10 @@ public final class WorkbenchPermissions {
 
     private WorkbenchPermissions() {}
 
-    /** @throws NotPermitted unless the actor is an analyst or an administrator */
-    public static void requireWriteAccess(Actor actor) {
-        APPROVAL.requireRole(actor);
-    }
-
     /** @throws NotPermitted unless the actor may write, or is an auditor */
     public static void requireReadAccess(Actor actor) {
         if (!actor.hasRole(Role.AUDITOR)) {
-            requireWriteAccess(actor);
+            APPROVAL.requireRole(actor);
         }
     }
 }

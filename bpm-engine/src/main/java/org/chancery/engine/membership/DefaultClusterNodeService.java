@@ -2,7 +2,6 @@ package org.chancery.engine.membership;
 
 import java.util.List;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
 import org.chancery.engine.ClusterNodeService;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.MembershipChange;
@@ -14,7 +13,6 @@ public record DefaultClusterNodeService(MembershipApprovalService approvals, Clu
 
     @Override
     public Overview overview(Actor actor) {
-        actor.requireRole("nodes.administrators-only", Role.ADMINISTRATOR, Role.AUDITOR);
         return new Overview(true, members.membership().nodes(), approvals.listChanges(), approvals.version());
     }
 

@@ -81,7 +81,6 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
 
     @Override
     public SignedApproval signConfirmation(Actor actor, String number, List<String> changes) {
-        APPROVAL.requireRole(actor);
         MembershipChangeRepository.Proposal proposal =
                 transactions.run(connection -> requireProposal(new MembershipChangeRepository(connection), number));
         if (!proposal.change().changes().equals(changes)) {
@@ -92,13 +91,11 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
 
     @Override
     public SignedApproval signProposal(Actor actor, MembershipChange change) {
-        APPROVAL.requireRole(actor);
         return membership.propose(change, actor.personId());
     }
 
     @Override
     public String propose(Actor actor, MembershipChange change, SignedApproval approval) {
-        APPROVAL.requireRole(actor);
         if (change.changes().stream().anyMatch(line -> line.length() > MAX_LINE_LENGTH)) {
             throw toException(
                     new Rejection("unreadable", Map.of("line", change.text().substring(0, MAX_LINE_LENGTH))));
@@ -130,7 +127,6 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
 
     @Override
     public void decline(Actor actor, String number, String node) {
-        APPROVAL.requireRole(actor);
         transactions.execute(actor, connection -> {
             MembershipChangeRepository repository = new MembershipChangeRepository(connection);
             MembershipChangeRepository.Proposal proposal = requireUndecided(repository, number);
@@ -145,7 +141,6 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
 
     @Override
     public void confirm(Actor actor, String number, SignedApproval approval) {
-        APPROVAL.requireRole(actor);
         transactions.execute(actor, connection -> {
             MembershipChangeRepository repository = new MembershipChangeRepository(connection);
             MembershipChangeRepository.Proposal proposal = requireUndecided(repository, number);

@@ -2,7 +2,6 @@ package org.chancery.engine.model;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
@@ -22,17 +21,14 @@ public final class DefaultModelCheckService implements ModelCheckService {
 
     private final TransactionRunner transactions;
     private final ModelRuleChecker checker;
-    private final Consumer<Actor> authorizer;
 
     /** Rules that block a release from the workbench. They do not apply to direct deployments. */
     private final List<ModelRule> releaseRules;
 
-    /** @param authorizer throws if the actor is not authorised */
     public DefaultModelCheckService(
-            TransactionRunner transactions, ModelRuleChecker checker, EngineConfig config, Consumer<Actor> authorizer) {
+            TransactionRunner transactions, ModelRuleChecker checker, EngineConfig config) {
         this.transactions = transactions;
         this.checker = checker;
-        this.authorizer = authorizer;
         // Without a calendar there are no legal clocks, so the public service rules do not apply.
         this.releaseRules = config.businessCalendar().isPresent()
                 ? List.of(new PublicServiceRule(
@@ -42,7 +38,6 @@ public final class DefaultModelCheckService implements ModelCheckService {
 
     @Override
     public Result check(Actor actor, ModelFiles files) {
-        authorizer.accept(actor);
         return transactions.run(connection -> {
             DeploymentValidator validator = new DeploymentValidator(checker, files.resources());
             List<Finding> errors = new ArrayList<>(deploymentErrors(validator));

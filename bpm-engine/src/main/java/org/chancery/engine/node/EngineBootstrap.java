@@ -1,5 +1,6 @@
 package org.chancery.engine.node;
 
+import org.chancery.engine.command.AuthorizationInterceptor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -321,7 +322,7 @@ public final class EngineBootstrap {
 
         return new Components(
                 services,
-                new ExceptionTranslator(deployer.deniedAttempts().interceptor(services)),
+                new ExceptionTranslator(deployer.deniedAttempts().interceptor(new AuthorizationInterceptor(services))),
                 new LeaderTaskScheduler(leaderTasks, config.timers().leaderTasks()),
                 prefetcher,
                 // new models may call handlers that nodes on the previous release do not have

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
@@ -35,7 +34,6 @@ import org.chancery.engine.ScenarioService;
 import org.chancery.engine.admin.TransitionalRule;
 import org.chancery.engine.draft.DraftRepository;
 import org.chancery.engine.draft.DraftRevisionRepository;
-import org.chancery.engine.draft.WorkbenchPermissions;
 import org.chancery.engine.release.ReleaseRepository.StoredRelease;
 
 /** Implements the release service. */
@@ -68,7 +66,6 @@ public final class DefaultReleaseService implements ReleaseService {
 
     @Override
     public String propose(Actor actor, Terms requested, Evidence evidence) {
-        WorkbenchPermissions.requireWriteAccess(actor);
         Terms terms = new Terms(
                 reasonValidator.apply(requested.ground()),
                 requested.effective(),
@@ -97,7 +94,7 @@ public final class DefaultReleaseService implements ReleaseService {
     /** Validates the files again, because the leader's rules are the ones that apply at deployment. */
     private ModelFiles requireValidFiles(Actor actor, ModelRevisionRef.DraftRevision revision) {
         ModelFiles files =
-                read(actor, repository -> new DraftRevisionRepository(repository.connection()).files(revision));
+                deployer.read( repository -> new DraftRevisionRepository(repository.connection()).files(revision));
         int errors = checks.check(actor, files).errors().size();
         if (errors > 0) {
             throw new EngineException.NotPermitted("release.errors", Map.of("count", errors));
@@ -107,11 +104,10 @@ public final class DefaultReleaseService implements ReleaseService {
 
     @Override
     public void approve(Actor actor, String id) {
-        WorkbenchPermissions.requireWriteAccess(actor);
         requireNone(approvalBlocker(actor, id));
         requireValidFiles(
                 actor,
-                read(actor, repository -> repository.get(id))
+                deployer.read( repository -> repository.get(id))
                         .release()
                         .evidence()
                         .revision());
@@ -161,7 +157,6 @@ public final class DefaultReleaseService implements ReleaseService {
     }
 
     private void update(Actor actor, String id, State from, BiConsumer<ReleaseTransaction, StoredRelease> change) {
-        WorkbenchPermissions.requireWriteAccess(actor);
         deployer.execute(actor, tx -> {
             StoredRelease stored = tx.repository().get(id);
             requireNone(ReleasePreconditions.checkState(stored.release(), from));
@@ -171,13 +166,12 @@ public final class DefaultReleaseService implements ReleaseService {
 
     @Override
     public List<Blocker> proposalBlockers(Actor actor, Evidence evidence) {
-        return read(actor, repository -> preconditions.checkProposal(repository, evidence, scenarios));
+        return deployer.read( repository -> preconditions.checkProposal(repository, evidence, scenarios));
     }
 
     @Override
     public Optional<Blocker> approvalBlocker(Actor actor, String id) {
-        return read(
-                actor,
+        return deployer.read(
                 repository -> blockUnless(APPROVAL.roles().stream().anyMatch(actor::hasRole), APPROVAL.roleCode())
                         .or(() -> preconditions.checkApproval(
                                 repository, actor, repository.get(id).release(), deployer.now())));
@@ -185,20 +179,19 @@ public final class DefaultReleaseService implements ReleaseService {
 
     @Override
     public List<Mapping> mappings(Actor actor, ModelRevisionRef.DraftRevision revision, Map<String, String> renamed) {
-        return read(actor, repository -> preconditions.mappings(repository.connection(), revision, renamed));
+        return deployer.read( repository -> preconditions.mappings(repository.connection(), revision, renamed));
     }
 
     @Override
     public List<Release> listByDraft(Actor actor, String draft) {
-        return read(actor, repository -> repository.findByDraft(draft)).reversed().stream()
+        return deployer.read( repository -> repository.findByDraft(draft)).reversed().stream()
                 .map(StoredRelease::release)
                 .toList();
     }
 
     @Override
     public List<Release> pending(Actor actor) {
-        return read(
-                actor,
+        return deployer.read(
                 repository -> Stream.of(State.FAILED, State.PROPOSED, State.APPROVED)
                         .flatMap(state -> repository.findByState(state).stream())
                         .map(StoredRelease::release)
@@ -220,7 +213,6 @@ public final class DefaultReleaseService implements ReleaseService {
 
     @Override
     public Progress progress(Actor actor, String id) {
-        WorkbenchPermissions.requireReadAccess(actor);
         List<ProcessAdminService.Batch> parts = preconditions.shard().replicas().all().stream()
                 .flatMap(replica -> replica.read(rows -> TransitionalRule.batches(rows, id)).stream())
                 .toList();
@@ -233,7 +225,7 @@ public final class DefaultReleaseService implements ReleaseService {
 
     @Override
     public List<BundledService> skippedBundles(Actor actor) {
-        return read(actor, bundled::skipped);
+        return deployer.read( bundled::skipped);
     }
 
     @Override
@@ -257,11 +249,6 @@ public final class DefaultReleaseService implements ReleaseService {
 
     @Override
     public List<DeniedAttempt> deniedAttempts(Actor actor) {
-        return deniedAttempts.latest(actor);
-    }
-
-    private <T> T read(Actor actor, Function<ReleaseRepository, T> query) {
-        WorkbenchPermissions.requireReadAccess(actor);
-        return deployer.read(query);
+        return deniedAttempts.latest();
     }
 }

@@ -141,8 +141,7 @@ public final class DeniedDeploymentLog {
         return new BusinessTransition("deployment-refused", now).with("way", entryPoint.name());
     }
 
-    List<DeniedAttempt> latest(Actor actor) {
-        actor.requireRole("audit.auditors-only", Actor.Role.AUDITOR, Actor.Role.ADMINISTRATOR);
+    List<DeniedAttempt> latest() {
         return transactions.run(connection -> query(connection, "order by AT_ desc, RECORD_ limit " + MAX_RESULTS));
     }
 

@@ -20,7 +20,6 @@ import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ScenarioService;
-import org.chancery.engine.draft.WorkbenchPermissions;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.sandbox.SandboxEngine;
 import org.chancery.engine.sandbox.SandboxPool;
@@ -54,7 +53,6 @@ public final class DefaultScenarioService implements ScenarioService {
 
     @Override
     public void prepare(Actor actor, ModelFiles files) {
-        WorkbenchPermissions.requireReadAccess(actor);
         sandboxes.executeIfIdle(otherDeployments(testSubject(files)), files, engine -> {
             try {
                 engine.reset(files);
@@ -67,7 +65,6 @@ public final class DefaultScenarioService implements ScenarioService {
 
     @Override
     public Report run(Actor actor, ModelFiles files, Set<String> chosen, BiPredicate<Result, Integer> shouldContinue) {
-        WorkbenchPermissions.requireReadAccess(actor);
         SandboxScenarioRun.TestSubject subject = testSubject(files);
         List<ModelFiles> others = otherDeployments(subject);
         SortedMap<String, ScenarioScript> scenarios = new TreeMap<>();
@@ -118,17 +115,15 @@ public final class DefaultScenarioService implements ScenarioService {
 
     @Override
     public Playback play(Actor actor, ModelFiles files, String text) {
-        return runInteractive(actor, files, text, Optional.empty(), "en");
+        return runInteractive( files, text, Optional.empty(), "en");
     }
 
     @Override
     public Playback record(Actor actor, ModelFiles files, String text, Move action, String languageTag) {
-        return runInteractive(actor, files, text, Optional.of(action), languageTag);
+        return runInteractive( files, text, Optional.of(action), languageTag);
     }
 
-    private Playback runInteractive(
-            Actor actor, ModelFiles files, String text, Optional<Move> action, String languageTag) {
-        WorkbenchPermissions.requireReadAccess(actor);
+    private Playback runInteractive( ModelFiles files, String text, Optional<Move> action, String languageTag) {
         SandboxScenarioRun.TestSubject subject = testSubject(files);
         return inSandbox(
                 otherDeployments(subject),

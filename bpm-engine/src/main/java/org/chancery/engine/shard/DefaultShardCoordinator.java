@@ -41,7 +41,6 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
 
     @Override
     public void addShard(Actor administrator, String name, Set<String> jurisdictions) {
-        administrator.requireRole("shards.administrators-only", Actor.Role.ADMINISTRATOR);
         List<String> codes = jurisdictions.stream().sorted().toList();
         if (transactions.run(connection -> isNew(connection, name, codes))) {
             BusinessTransition added = addedTransition(name).with("jurisdictions", codes);

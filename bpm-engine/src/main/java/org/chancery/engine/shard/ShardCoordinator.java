@@ -1,5 +1,8 @@
 package org.chancery.engine.shard;
 
+import org.chancery.engine.Permission;
+import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Permission.Check.NODE;
 import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Command;
@@ -8,10 +11,12 @@ import org.chancery.engine.Command;
 public interface ShardCoordinator {
 
     /** See {@link org.chancery.engine.ShardRegistry#add}. */
+    @Permission(roles = ADMINISTRATOR, denial = "shards.administrators-only")
     @Command("shards.add-shard")
     void addShard(Actor administrator, String name, Set<String> jurisdictions);
 
     /** Reserves a register key for a case in another shard; returns {@code false} if it is taken. */
+    @Permission(NODE)
     @Command(value = "shards.reserve", onRetry = "reserve", readYourWrites = false)
     boolean reserve(Holder holder, String register, String key, String value);
 
@@ -20,6 +25,7 @@ public interface ShardCoordinator {
      *
      * @param ticket the idempotency key of this allocation
      */
+    @Permission(NODE)
     @Command(value = "shards.next-number", onRetry = "nextNumber", readYourWrites = false)
     long nextNumber(Holder holder, String counter, String ticket);
 

@@ -88,7 +88,6 @@ public record DefaultSlaService(
 
     @Override
     public Page list(Actor supervisor, Watchlist watchlist, int offset, int limit) {
-        supervisor.requireRole("clock.supervisors-only", Actor.Role.SUPERVISOR);
         return transactions.run(connection ->
                 new SlaWatchlistQuery(connection, statusReader(connection)).page(supervisor, watchlist, offset, limit));
     }

@@ -10,7 +10,6 @@ import org.chancery.engine.backtest.DefaultBacktestService;
 import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.draft.DefaultDraftService;
-import org.chancery.engine.draft.WorkbenchPermissions;
 import org.chancery.engine.model.DefaultModelCheckService;
 import org.chancery.engine.modeldiff.ModelFilesDiff;
 import org.chancery.engine.module.ModuleContext;
@@ -29,7 +28,7 @@ public final class WorkbenchModule implements ServiceExtension {
     @Override
     public void register(ModuleContext c) {
         ModelCheckService checks = new DefaultModelCheckService(
-                c.transactions(), c.modelChecker(), c.config(), WorkbenchPermissions::requireReadAccess);
+                c.transactions(), c.modelChecker(), c.config());
         ScenarioService scenarios = new DefaultScenarioService(
                 c.config(), c.engine().getRepositoryService(), c.models(), SandboxEngineBootstrap::new);
         ServiceRegistry services = c.services();
@@ -37,10 +36,7 @@ public final class WorkbenchModule implements ServiceExtension {
                 DraftService.class,
                 new DefaultDraftService(c.transactions(), c.models(), c.config().services(), c.clock()));
         services.register(ModelCheckService.class, checks);
-        services.register(ModelDiffService.class, (actor, before, after) -> {
-            WorkbenchPermissions.requireReadAccess(actor);
-            return ModelFilesDiff.between(before, after);
-        });
+        services.register(ModelDiffService.class, (actor, before, after) -> ModelFilesDiff.between(before, after));
         services.register(ScenarioService.class, scenarios);
         services.register(
                 BacktestService.class,

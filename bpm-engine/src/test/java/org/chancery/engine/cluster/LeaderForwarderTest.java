@@ -1,5 +1,6 @@
 package org.chancery.engine.cluster;
 
+import org.chancery.engine.Permission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -396,6 +397,7 @@ class LeaderForwarderTest {
     }
 
     public interface EchoService extends AtMostOnceService {
+        @Permission(Permission.Check.NODE)
         @Command("echo")
         Optional<byte[]> echo(byte[] body);
     }

@@ -1,5 +1,8 @@
 package org.chancery.engine.command;
 
+import org.chancery.engine.Permission;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.Actor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +15,7 @@ import org.junit.jupiter.api.Test;
 class ServiceRegistryTest {
 
     public interface Greeter {
+        @Permission(Permission.Check.NODE)
         @Command("greeter.greet")
         String greet(String name);
 
@@ -21,16 +25,19 @@ class ServiceRegistryTest {
     }
 
     public interface SameName {
+        @Permission(Permission.Check.NODE)
         @Command("greeter.greet")
         void run();
     }
 
     public interface UnrecoverableResult {
+        @Permission(Permission.Check.NODE)
         @Command("count")
         long count();
     }
 
     public interface MissingRetryMethod {
+        @Permission(Permission.Check.NODE)
         @Command(value = "count", onRetry = "recount")
         long count();
     }
@@ -73,5 +80,48 @@ class ServiceRegistryTest {
     void missingServiceIsReportedWhenItIsLookedUp() {
         assertThatThrownBy(() -> registry.proxies(registry).service(Greeter.class))
                 .hasMessageContaining("not provided by any installed module");
+    }
+
+
+    public interface Undeclared {
+        String read(Actor actor);
+    }
+
+    @Test
+    void methodWithoutAPermissionStopsTheStart() {
+        assertThatThrownBy(() -> registry.register(Undeclared.class, actor -> "")).hasMessageContaining("@Permission");
+    }
+
+
+    public interface Vault {
+        @Permission(roles = Actor.Role.AUDITOR)
+        String read(Actor actor);
+    }
+
+    public interface CrossShardVault extends Vault {
+        @Override
+        default String read(Actor actor) {
+            return "content";
+        }
+    }
+
+    @Test
+    void rolesAreEnforcedAlsoBeforeACrossShardOverride() {
+        registry.register(Vault.class, actor -> "content", CrossShardVault.class);
+        ServiceInvoker chain = new AuthorizationInterceptor(registry);
+
+        for (EngineServices services : List.of(registry.proxies(chain), registry.crossShardProxies(chain))) {
+            Vault vault = services.service(Vault.class);
+            assertThat(vault.read(UngatedEngineFixture.AUDITOR)).isEqualTo("content");
+            assertThatThrownBy(() -> vault.read(UngatedEngineFixture.ADMIN)).hasMessageContaining("role-required");
+            assertThatThrownBy(() -> vault.read(null)).hasMessageContaining("role-required");
+        }
+    }
+
+    @Test
+    void undeclaredMethodIsDenied() {
+        EngineServices services = new ServiceProxies(type -> type, new AuthorizationInterceptor(call -> "content"));
+
+        assertThatThrownBy(() -> services.service(Undeclared.class).read(UngatedEngineFixture.ADMIN)).hasMessageContaining("role-required");
     }
 }

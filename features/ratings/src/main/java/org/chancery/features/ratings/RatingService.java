@@ -1,5 +1,8 @@
 package org.chancery.features.ratings;
 
+import org.chancery.engine.Permission;
+import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.Permission.Check.OBJECT;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -38,13 +41,16 @@ public interface RatingService {
      * @throws EngineException.NotPermitted if the case has not ended or is itself a follow-up
      * @throws EngineException.AlreadyDone if it was already rated
      */
+    @Permission(OBJECT)
     @Command("ratings.rate")
     void rate(Actor actor, @RouteByCase String caseNumber, Grade grade, String comment, String phone);
 
     /** Returns whether the user may {@link #rate} the case. Always false unless they are the applicant. */
+    @Permission(OBJECT)
     boolean canRate(Actor actor, @RouteByCase String caseNumber);
 
     /** Returns the applicant's own rating of a case; empty for other users. */
+    @Permission(OBJECT)
     Optional<Rating> find(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -52,6 +58,7 @@ public interface RatingService {
      * other users and for cases that are not follow-ups. Also empty if the user or their department worked on the rated
      * case; they cannot access the follow-up's page or tasks either. The query leaves no trace in the rated case.
      */
+    @Permission(OBJECT)
     Optional<RatedCase> findRatedCase(Actor actor, @RouteByCase String followUp);
 
     /**
@@ -60,6 +67,7 @@ public interface RatingService {
      *
      * @throws EngineException.NotCurrent if a shard is unavailable; partial totals are never returned
      */
+    @Permission(PUBLIC)
     List<Totals> totals();
 
     enum Grade {

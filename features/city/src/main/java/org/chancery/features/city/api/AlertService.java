@@ -1,5 +1,12 @@
 package org.chancery.features.city.api;
 
+import org.chancery.engine.Permission;
+import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Permission.Check.TWIN;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Permission.Check.SELF;
+import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,11 +35,14 @@ public interface AlertService {
      *
      * @param moment empty for now
      */
+    @Permission(roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR}, denial = "city.read-not-permitted")
     List<Alert> listActive(Actor actor, Optional<Instant> moment);
 
+    @Permission(roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR}, denial = "city.read-not-permitted")
     Alert get(Actor actor, String id);
 
     /** Returns an alert's full history, oldest first. */
+    @Permission(roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR}, denial = "city.read-not-permitted")
     List<HistoryEntry> history(Actor actor, String id);
 
     /**
@@ -40,6 +50,7 @@ public interface AlertService {
      * operator. An escalated alert pages every other operator until one acknowledges it. An assigned alert pages its
      * assignee until they acknowledge it. Silenced alerts are omitted.
      */
+    @Permission(SELF)
     List<Callout> callouts(Actor actor);
 
     /**
@@ -47,10 +58,12 @@ public interface AlertService {
      *
      * @param reason may be empty
      */
+    @Permission(roles = CITY_OPERATOR, denial = "alert.operators-only")
     @Command("alerts.acknowledge")
     void acknowledge(Actor operator, String id, String reason);
 
     /** @param person the id of a city operator @param reason may be empty */
+    @Permission(roles = CITY_OPERATOR, denial = "alert.operators-only")
     @Command("alerts.assign")
     void assign(Actor operator, String id, String person, String reason);
 
@@ -59,6 +72,7 @@ public interface AlertService {
      *
      * @param reason must not identify a person
      */
+    @Permission(roles = CITY_OPERATOR, denial = "alert.operators-only")
     @Command("alerts.escalate")
     void escalate(Actor operator, String id, String reason);
 
@@ -66,6 +80,7 @@ public interface AlertService {
      * Silences an alert for up to a week. While silenced it neither escalates nor opens a case, even if it clears and
      * is raised again.
      */
+    @Permission(roles = CITY_OPERATOR, denial = "alert.operators-only")
     @Command("alerts.silence")
     void silence(Actor operator, String id, Instant until, String reason);
 
@@ -77,6 +92,7 @@ public interface AlertService {
      * @return the record id; the case number is available from the alert
      * @throws EngineException.AlreadyDone if the alert has a case; for the twin, until {@link Alert#nextCase}
      */
+    @Permission(roles = CITY_OPERATOR, denial = "alert.operators-only")
     @Command("alerts.open-case")
     String openCase(Actor operator, String id, String reason);
 
@@ -86,10 +102,12 @@ public interface AlertService {
      * @return the alert id
      * @throws EngineException.AlreadyDone if an alert with this rule and subject is active
      */
+    @Permission(value = TWIN, denial = "alert.twin-only")
     @Command("alerts.raise")
     String raise(Actor twin, Breach breach);
 
     /** Adds further devices that are in breach. Restricted to the twin. */
+    @Permission(value = TWIN, denial = "alert.twin-only")
     @Command("alerts.add-members")
     void addMembers(Actor twin, String id, List<String> members);
 
@@ -98,6 +116,7 @@ public interface AlertService {
      *
      * @param recovered true if readings show recovery, false if readings are missing
      */
+    @Permission(value = TWIN, denial = "alert.twin-only")
     @Command("alerts.clear")
     void clear(Actor twin, String id, boolean recovered);
 

@@ -1,5 +1,12 @@
 package org.chancery.features.city.api;
 
+import org.chancery.engine.Permission;
+import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Permission.Check.NODE;
+import static org.chancery.engine.Actor.Role.DATA_OFFICER;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +31,7 @@ public interface CityCaseService {
      *
      * @throws EngineException.NotFound if no version is active
      */
+    @Permission(NODE)
     DecisionResult evaluateDecision(String decision, Map<String, Object> inputs);
 
     /**
@@ -35,10 +43,12 @@ public interface CityCaseService {
      * @param key the idempotency key
      * @return the record id; see {@link #findCaseNumber}
      */
+    @Permission(roles = CITY_OPERATOR, denial = "city.start-not-permitted")
     @Command("city-cases.open")
     String open(Actor actor, String service, Map<String, Object> facts, String key);
 
     /** Returns the number of the case opened with this idempotency key. */
+    @Permission(roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR}, denial = "city.read-not-permitted")
     Optional<String> findCaseNumber(Actor actor, String key);
 
     /**
@@ -46,6 +56,7 @@ public interface CityCaseService {
      *
      * @param moment empty for now
      */
+    @Permission(roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR}, denial = "city.read-not-permitted")
     List<CityCase> cases(Actor actor, Optional<Instant> moment);
 
     /**
@@ -71,6 +82,7 @@ public interface CityCaseService {
      *
      * @param lockDuration the time after which the tasks can be fetched again
      */
+    @Permission(NODE)
     List<Job> fetchAndLock(Set<String> topics, Duration lockDuration, int limit);
 
     /**
@@ -105,6 +117,7 @@ public interface CityCaseService {
      *
      * @param results small, typed, non-personal values that become case variables, or {@link PersonalValue} values
      */
+    @Permission(NODE)
     void complete(Job job, Map<String, Object> results);
 
     /**
@@ -125,6 +138,7 @@ public interface CityCaseService {
      *
      * @param reason must not identify a person
      */
+    @Permission(NODE)
     void fail(Job job, String reason);
 
     /**
@@ -133,6 +147,7 @@ public interface CityCaseService {
      *
      * @param facts names of the variables to include
      */
+    @Permission(NODE)
     List<Grant> grants(Instant since, Set<String> facts, int limit);
 
     /** @param issued the number that the 'issue' template entered in each register */
@@ -143,6 +158,7 @@ public interface CityCaseService {
      * Returns every text value that a city case's variable has held, oldest first; empty for a case with an applicant.
      * The twin uses this to retain content that such a case references by hash.
      */
+    @Permission(NODE)
     List<Value> valueHistory(String caseNumber, String variable);
 
     record Value(String text, Instant since) {}
@@ -151,6 +167,7 @@ public interface CityCaseService {
      * Returns the cases that have read an entity, newest first. Also available to data officers, who erase the data
      * that those cases received.
      */
+    @Permission(roles = {DATA_OFFICER, CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR}, denial = "city.read-not-permitted")
     List<Access> accesses(Actor actor, String entity, int limit);
 
     record Access(String caseNumber, String purpose, List<String> attributes, Instant at) {}
@@ -159,6 +176,7 @@ public interface CityCaseService {
      * Returns the effects measured by closed cases, newest first. Needs no authorisation. A case reports its effect in
      * the variables {@code effectOf}, {@code effectBefore} and {@code effectAfter}.
      */
+    @Permission(NODE)
     List<Effect> effects(int limit);
 
     /**

@@ -1,5 +1,10 @@
 package org.chancery.features.city.api;
 
+import org.chancery.engine.Permission;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Permission.Check.TWIN;
+import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,27 +74,34 @@ public interface DeviceService {
      *
      * @param ticket a random token needed to fetch the keys; only its hash is stored
      */
+    @Permission(roles = ADMINISTRATOR, denial = "devices.administrators-only")
     @Command("devices.enrol")
     void enrol(Actor actor, String ticket, List<String> ids, String gateway);
 
     /** Returns the active keys that this user issued under the ticket, by device id. */
+    @Permission(roles = ADMINISTRATOR, denial = "devices.administrators-only")
     Map<String, String> keys(Actor actor, String ticket);
 
     /** Revokes the devices' keys. The twin disconnects them within a second or two. */
+    @Permission(roles = {ADMINISTRATOR, CITY_OPERATOR}, denial = "devices.revoke-not-permitted")
     @Command("devices.revoke")
     void revoke(Actor actor, List<String> ids);
 
+    @Permission(roles = {ADMINISTRATOR, CITY_OPERATOR, AUDITOR}, denial = "devices.read-not-permitted")
     Optional<Device> find(Actor actor, String id);
 
     /** Returns up to 200 devices whose id contains the text, ignoring case, ordered by id. */
+    @Permission(roles = {ADMINISTRATOR, CITY_OPERATOR, AUDITOR}, denial = "devices.read-not-permitted")
     List<Device> search(Actor actor, String text, int first, int count);
 
     /** Returns the total number of matches for {@link #search}. */
+    @Permission(roles = {ADMINISTRATOR, CITY_OPERATOR, AUDITOR}, denial = "devices.read-not-permitted")
     long count(Actor actor, String text);
 
     /**
      * Returns the devices enrolled or revoked after the given change number, or all for 0. Restricted to
      * {@link Actor#TWIN}.
      */
+    @Permission(value = TWIN, denial = "devices.keys-shown-once")
     List<Credential> credentials(Actor twin, long after);
 }

@@ -1,5 +1,7 @@
 package org.chancery.features.city.api;
 
+import org.chancery.engine.Permission;
+import static org.chancery.engine.Permission.Check.TWIN;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +21,7 @@ public interface HouseholdKeyProvider {
     record Key(int tenancy, byte[] secret) {}
 
     /** Returns each device's current tenancy key. Missing keys are created, which waits for a quorum. */
+    @Permission(value = TWIN, denial = "households.twin-only")
     Map<String, Key> currentKeys(Actor twin, Set<String> devices);
 
     /**
@@ -27,5 +30,6 @@ public interface HouseholdKeyProvider {
      * @return empty if the key was erased or omitted by a restore
      * @throws EngineException.NotCurrent if this node cannot determine that now
      */
+    @Permission(value = TWIN, denial = "households.twin-only")
     Optional<byte[]> findKey(Actor twin, String device, int tenancy);
 }

@@ -1,5 +1,11 @@
 package org.chancery.features.city.api;
 
+import org.chancery.engine.Permission;
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Actor.Role.DATA_OFFICER;
+import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +64,7 @@ public interface HouseholdService extends HouseholdKeyProvider {
      * Returns a device's tenancies, current first; empty if the device was never enrolled. Restricted to
      * administrators, city operators, auditors and data officers.
      */
+    @Permission(roles = {ADMINISTRATOR, CITY_OPERATOR, AUDITOR, DATA_OFFICER}, denial = "households.read-not-permitted")
     List<Tenancy> tenancies(Actor actor, String device);
 
     /**
@@ -67,6 +74,7 @@ public interface HouseholdService extends HouseholdKeyProvider {
      * @param ending the tenancy that ends; prevents two users from recording the same move twice
      * @throws EngineException.AlreadyDone if that tenancy has already ended
      */
+    @Permission(roles = {ADMINISTRATOR, CITY_OPERATOR, DATA_OFFICER}, denial = "households.move-not-permitted")
     @Command("households.move-in")
     void moveIn(Actor actor, String device, int ending);
 
@@ -77,10 +85,12 @@ public interface HouseholdService extends HouseholdKeyProvider {
      *     period
      * @return the erasure id
      */
+    @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
     @Command("households.request-erasure")
     String requestErasure(Actor actor, String device, int tenancy, LegalBasis legalBasis);
 
     /** Withdraws or declines a request. Restricted to data officers. */
+    @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
     @Command("households.decline-erasure")
     void declineErasure(Actor actor, String erasureId);
 
@@ -89,13 +99,16 @@ public interface HouseholdService extends HouseholdKeyProvider {
      * erasure then runs as in {@link ErasureService#confirm}, and the leader finishes any remaining steps
      * automatically.
      */
+    @Permission(value = OBJECT, roles = DATA_OFFICER, denial = "erasure.officers-only")
     @Command("households.confirm-erasure")
     void confirmErasure(Actor actor, String erasureId);
 
     /** Finds an erasure. Restricted to data officers. */
+    @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
     Optional<Erasure> findErasure(Actor actor, String erasureId);
 
     /** Lists up to 500 erasures, undecided ones first, then newest first. Restricted to data officers. */
+    @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
     List<Erasure> erasures(Actor actor);
 
     /**
@@ -104,5 +117,6 @@ public interface HouseholdService extends HouseholdKeyProvider {
      *
      * @throws EngineException.NotFound if the erasure has not been executed yet
      */
+    @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
     Receipt certificate(Actor actor, String erasureId);
 }

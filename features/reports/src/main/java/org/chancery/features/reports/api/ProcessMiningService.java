@@ -1,5 +1,11 @@
 package org.chancery.features.reports.api;
 
+import org.chancery.engine.Permission;
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Actor.Role.SUPERVISOR;
+import static org.chancery.engine.Actor.Role.PROCESS_OPERATOR;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +26,7 @@ import org.chancery.features.reports.api.StatisticsService.TargetStatus;
  */
 public interface ProcessMiningService {
 
+    @Permission(value = OBJECT, roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR}, denial = "statistics.roles")
     long count(Actor actor, Selection selection);
 
     /**
@@ -27,12 +34,14 @@ public interface ProcessMiningService {
      *
      * @param reader called outside any transaction; returns whether to continue
      */
+    @Permission(value = OBJECT, roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR}, denial = "statistics.roles")
     void forEachHistory(Actor actor, Selection selection, Predicate<CaseHistory> reader);
 
     /**
      * @param shouldContinue called after each case with the number read so far; if it returns false, the result covers
      *     only those
      */
+    @Permission(value = OBJECT, roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR}, denial = "statistics.roles")
     Analysis analyse(Actor actor, Selection selection, LongPredicate shouldContinue);
 
     /**

@@ -21,7 +21,6 @@ import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.features.city.api.AlertService;
 import org.chancery.features.city.api.CityCaseService;
-import org.chancery.features.city.api.CityServices;
 
 /** Implements {@link AlertService} for one engine. */
 public final class DefaultAlertService implements AlertService {
@@ -59,7 +58,6 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public List<Alert> listActive(Actor actor, Optional<Instant> moment) {
-        CityServices.requireReadAccess(actor);
         Instant asOf = moment.orElseGet(clock::instant);
         return loadActive(moment).stream()
                 .map(history -> history.toAlert(asOf))
@@ -76,13 +74,11 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public Alert get(Actor actor, String id) {
-        CityServices.requireReadAccess(actor);
         return load(id).toAlert(clock.instant());
     }
 
     @Override
     public List<HistoryEntry> history(Actor actor, String id) {
-        CityServices.requireReadAccess(actor);
         return load(id).entries().stream()
                 .map(AlertHistory.Entry::toHistoryEntry)
                 .toList();
@@ -108,7 +104,6 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public String raise(Actor twin, Breach breach) {
-        requireTwin(twin);
         require(breach.rule().matches("[a-z0-9-]{1,64}")
                 && breach.evidence().matches("[\\w-]{43}")
                 && breach.priority() >= 1
@@ -141,7 +136,6 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public void addMembers(Actor twin, String id, List<String> members) {
-        requireTwin(twin);
         require(areValidIds(members));
         updateActive(twin, id, (recorder, history) -> {
             List<String> added = newMembers(history.breach().members(), members);
@@ -163,7 +157,6 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public void clear(Actor twin, String id, boolean recovered) {
-        requireTwin(twin);
         updateActive(twin, id, (recorder, history) -> {
             recorder.repository().markCleared(id, recorder.now());
             recorder.write(recovered ? AlertEventType.CLEARED : AlertEventType.LAPSED, "");
@@ -172,7 +165,6 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public void acknowledge(Actor operator, String id, String reason) {
-        requireOperator(operator);
         String validReason = validateOptionalReason(reason);
         updateActive(operator, id, (recorder, history) -> {
             if (!history.isAcknowledged()
@@ -187,7 +179,6 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public void assign(Actor operator, String id, String person, String reason) {
-        requireOperator(operator);
         String validReason = validateOptionalReason(reason);
         updateActive(operator, id, (recorder, history) -> {
             requireBelowStepLimit(history);
@@ -214,7 +205,6 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public void escalate(Actor operator, String id, String reason) {
-        requireOperator(operator);
         String validReason = reasonValidator.apply(reason);
         updateActive(operator, id, (recorder, history) -> {
             requireBelowStepLimit(history);
@@ -237,7 +227,6 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public void silence(Actor operator, String id, Instant until, String reason) {
-        requireOperator(operator);
         String validReason = reasonValidator.apply(reason);
         updateActive(operator, id, (recorder, history) -> {
             requireBelowStepLimit(history);
@@ -254,7 +243,6 @@ public final class DefaultAlertService implements AlertService {
 
     @Override
     public String openCase(Actor operator, String id, String reason) {
-        requireOperator(operator);
         boolean automatic = operator.equals(Actor.TWIN);
         String validReason = automatic ? "" : reasonValidator.apply(reason);
         return update(operator, id, (recorder, history) -> {
@@ -324,15 +312,5 @@ public final class DefaultAlertService implements AlertService {
         if (history.entries().size() >= MAX_STEPS) {
             throw new NotPermitted("alert.too-many-steps", Map.of("max", MAX_STEPS));
         }
-    }
-
-    private static void requireTwin(Actor actor) {
-        if (!actor.equals(Actor.TWIN)) {
-            throw new NotPermitted("alert.twin-only", Map.of());
-        }
-    }
-
-    private static void requireOperator(Actor actor) {
-        actor.requireRole("alert.operators-only", Actor.Role.CITY_OPERATOR);
     }
 }

@@ -16,7 +16,6 @@ import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.features.city.api.CityCaseService;
-import org.chancery.features.city.api.CityServices;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ProcessEngine;
 
@@ -60,7 +59,6 @@ public final class DefaultCityCaseService implements CityCaseService {
 
     @Override
     public String open(Actor actor, String service, Map<String, Object> facts, String key) {
-        actor.requireRole("city.start-not-permitted", Actor.Role.CITY_OPERATOR);
         if (facts.get("reason") instanceof String reason && !reason.isEmpty()) {
             reasonValidator.apply(reason); // it is stored in a table that erasure does not cover
         }
@@ -70,13 +68,11 @@ public final class DefaultCityCaseService implements CityCaseService {
 
     @Override
     public Optional<String> findCaseNumber(Actor actor, String key) {
-        CityServices.requireReadAccess(actor);
         return transactions.run(connection -> new CityCaseRepository(connection).findNumber(key));
     }
 
     @Override
     public List<CityCase> cases(Actor actor, Optional<Instant> moment) {
-        CityServices.requireReadAccess(actor);
         return transactions.run(connection -> new CityCaseRepository(connection).findOpenAt(moment));
     }
 
@@ -109,9 +105,6 @@ public final class DefaultCityCaseService implements CityCaseService {
 
     @Override
     public List<Access> accesses(Actor actor, String entity, int limit) {
-        if (!actor.hasRole(Actor.Role.DATA_OFFICER)) {
-            CityServices.requireReadAccess(actor);
-        }
         return transactions.run(connection -> new TwinAccessLogRepository(connection)
                 .findByEntity(entity, Math.clamp(limit, 0, CaseService.MAX_RESULTS)));
     }

@@ -15,7 +15,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.gate.BusinessTransition;
@@ -47,7 +46,6 @@ public final class DefaultDeviceService implements DeviceService {
 
     @Override
     public void enrol(Actor actor, String ticket, List<String> ids, String gateway) {
-        actor.requireRole("devices.administrators-only", Role.ADMINISTRATOR);
         SortedSet<String> sortedIds = validateIds(ids);
         secrets.create(ROOT_KEY_ID); // needs a separate quorum round, so do it before the transaction
         String ticketHash = ticketHash(actor, ticket);
@@ -74,7 +72,6 @@ public final class DefaultDeviceService implements DeviceService {
 
     @Override
     public Map<String, String> keys(Actor actor, String ticket) {
-        actor.requireRole("devices.administrators-only", Role.ADMINISTRATOR);
         Map<String, String> keys = new LinkedHashMap<>();
         toCredentials(read(repository -> repository.findByTicketHash(ticketHash(actor, ticket))))
                 .forEach(credential -> credential
@@ -85,7 +82,6 @@ public final class DefaultDeviceService implements DeviceService {
 
     @Override
     public void revoke(Actor actor, List<String> ids) {
-        actor.requireRole("devices.revoke-not-permitted", Role.ADMINISTRATOR, Role.CITY_OPERATOR);
         SortedSet<String> sortedIds = validateIds(ids);
         execute(actor, connection -> {
             DeviceRepository repository = new DeviceRepository(connection);
@@ -112,7 +108,6 @@ public final class DefaultDeviceService implements DeviceService {
 
     @Override
     public Optional<Device> find(Actor actor, String id) {
-        requireReadAccess(actor);
         return ID.matcher(id).matches()
                 ? read(repository -> repository.find(id)).map(Row::device)
                 : Optional.empty();
@@ -120,7 +115,6 @@ public final class DefaultDeviceService implements DeviceService {
 
     @Override
     public List<Device> search(Actor actor, String text, int first, int count) {
-        requireReadAccess(actor);
         return read(repository -> repository.search(text, Math.max(0, first), Math.clamp(count, 1, MAX_RESULTS)))
                 .stream()
                 .map(Row::device)
@@ -129,15 +123,11 @@ public final class DefaultDeviceService implements DeviceService {
 
     @Override
     public long count(Actor actor, String text) {
-        requireReadAccess(actor);
         return read(repository -> repository.count(text));
     }
 
     @Override
     public List<Credential> credentials(Actor twin, long after) {
-        if (!twin.equals(Actor.TWIN)) {
-            throw new NotPermitted("devices.keys-shown-once", Map.of());
-        }
         return toCredentials(read(repository -> repository.findChangedAfter(after)));
     }
 
@@ -198,9 +188,5 @@ public final class DefaultDeviceService implements DeviceService {
 
     private <T> T read(Function<DeviceRepository, T> query) {
         return transactions.run(connection -> query.apply(new DeviceRepository(connection)));
-    }
-
-    private static void requireReadAccess(Actor actor) {
-        actor.requireRole("devices.read-not-permitted", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.AUDITOR);
     }
 }

@@ -69,24 +69,16 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     @Override
     public Map<String, Key> currentKeys(Actor twin, Set<String> devices) {
-        requireTwin(twin);
         return keys.current(devices);
     }
 
     @Override
     public Optional<byte[]> findKey(Actor twin, String device, int tenancy) {
-        requireTwin(twin);
         return keys.findKey(device, tenancy);
     }
 
     @Override
     public List<Tenancy> tenancies(Actor actor, String device) {
-        actor.requireRole(
-                "households.read-not-permitted",
-                Role.ADMINISTRATOR,
-                Role.CITY_OPERATOR,
-                Role.AUDITOR,
-                Role.DATA_OFFICER);
         return transactions.run(connection -> tenancies(connection, device, actor.hasRole(Role.DATA_OFFICER)));
     }
 
@@ -122,7 +114,6 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     @Override
     public void moveIn(Actor actor, String device, int ending) {
-        actor.requireRole("households.move-not-permitted", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.DATA_OFFICER);
         runAs(actor, connection -> {
             List<Tenancy> all = tenancies(connection, device, false);
             if (!requireTenancy(all, ending).equals(all.getFirst())) {
@@ -139,7 +130,6 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     @Override
     public String requestErasure(Actor actor, String device, int tenancy, LegalBasis reason) {
-        APPROVAL.requireRole(actor);
         if (reason == LegalBasis.RETENTION_ENDED) {
             throw new NotPermitted("households.retention-unstated", Map.of());
         }
@@ -163,13 +153,11 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     @Override
     public void declineErasure(Actor actor, String erasureId) {
-        APPROVAL.requireRole(actor);
         runAs(actor, connection -> decide(connection, requirePending(connection, erasureId), State.DECLINED, actor));
     }
 
     @Override
     public void confirmErasure(Actor actor, String erasureId) {
-        APPROVAL.requireRole(actor);
         runAs(actor, connection -> {
             Erasure erasure = requirePending(connection, erasureId);
             APPROVAL.requireSecondPerson(actor, erasure.requestedBy());
@@ -193,19 +181,16 @@ public final class DefaultHouseholdService implements HouseholdService {
 
     @Override
     public Optional<Erasure> findErasure(Actor actor, String erasureId) {
-        APPROVAL.requireRole(actor);
         return erasureExecutor.findById(erasureId);
     }
 
     @Override
     public List<Erasure> erasures(Actor actor) {
-        APPROVAL.requireRole(actor);
         return transactions.run(connection -> new TenancyErasureRepository(connection).list());
     }
 
     @Override
     public Receipt certificate(Actor actor, String erasureId) {
-        APPROVAL.requireRole(actor);
         Leaf leaf = transactions
                 .run(connection -> new TenancyErasureRepository(connection).findRecordId(erasureId))
                 .flatMap(ledger::find)
@@ -221,11 +206,5 @@ public final class DefaultHouseholdService implements HouseholdService {
     /** Synchronised, because a device's first tenancy has no row to lock. */
     private synchronized void runAs(Actor actor, Consumer<Connection> change) {
         transactions.execute(actor, change);
-    }
-
-    private static void requireTwin(Actor actor) {
-        if (!actor.equals(Actor.TWIN)) {
-            throw new NotPermitted("households.twin-only", Map.of());
-        }
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.features.city.twin.ngsi;
 
+import org.chancery.engine.Permission;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,6 +34,7 @@ final class NgsiWriteForwarder {
 
     /** Executes NGSI-LD writes on the node that leads the journal. */
     public interface NgsiWriteService extends AtMostOnceService {
+        @Permission(Permission.Check.OBJECT)
         @Command("ngsi.write")
         Optional<Response> write(String id, Actor actor, Request request);
     }
