@@ -52,6 +52,10 @@ public interface Engine extends EngineServices, AutoCloseable {
     /** Returns the number of leaves in this node's ledger that have not yet been applied. */
     long replayLag();
 
+    /** Returns how long this node's oldest running timer or asynchronous step has run; zero if none is running. */
+    Duration longestRunningJob();
+
+
     /** Returns the pending work according to this node's database. */
     NodeWorkload workload();
 

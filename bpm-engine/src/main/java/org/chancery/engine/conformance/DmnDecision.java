@@ -1,6 +1,5 @@
 package org.chancery.engine.conformance;
 
-import java.io.ByteArrayInputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,7 @@ public record DmnDecision(
 
     /** Parses a file and returns its decisions by id. */
     public static Map<String, DmnDecision> read(byte[] dmn) {
-        DomElement root = Dmn.readModelFromStream(new ByteArrayInputStream(dmn))
+        DomElement root = Dmn.readModelFromStream(SchemaLocationGuard.DMN.check(dmn))
                 .getDocument()
                 .getRootElement();
         Map<String, DmnDecision> decisions = new HashMap<>();

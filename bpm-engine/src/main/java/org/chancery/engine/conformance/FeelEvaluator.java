@@ -1,21 +1,14 @@
 package org.chancery.engine.conformance;
 
-import camundajar.impl.scala.Product;
-import camundajar.impl.scala.collection.Iterable;
-import camundajar.impl.scala.collection.Iterator;
-import camundajar.impl.scala.jdk.javaapi.CollectionConverters;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.camunda.feel.api.EvaluationResult;
 import org.camunda.feel.api.FeelEngineApi;
 import org.camunda.feel.api.FeelEngineBuilder;
-import org.camunda.feel.api.ParseResult;
 import org.camunda.feel.syntaxtree.ParsedExpression;
 import org.camunda.feel.syntaxtree.Ref;
 
@@ -146,46 +139,25 @@ public final class FeelEvaluator {
     }
 
     private static Optional<Parsed> parseExpression(String text) {
-        return parse(text, ENGINE::parseExpression);
+        return parse(text, BoundedFeelParser.EXPRESSION);
     }
 
     private static Optional<Parsed> parseUnaryTests(String text) {
-        return parse(text, ENGINE::parseUnaryTests);
+        return parse(text, BoundedFeelParser.UNARY_TESTS);
     }
 
-    private static Optional<Parsed> parse(String text, Function<String, ParseResult> parser) {
+
+    private static Optional<Parsed> parse(String text, BoundedFeelParser parser) {
         try {
-            return SafeFeelSubset.isSafeToParse(text) ? parse(parser.apply(text)) : Optional.empty();
-        } catch (StackOverflowError tooDeep) { // far deeper than the supported subset allows
+            return Optional.of(text).filter(SafeFeelSubset::isSafeToParse).flatMap(parser::parse)
+                    .filter(tree -> SafeFeelSubset.isAllowed(tree.root()))
+                    .map(tree -> new Parsed(new ParsedExpression(tree.root(), text), referencedNames(tree)));
+        } catch (BoundedFeelParser.TooComplexException unsupported) {
             return Optional.empty();
         }
     }
 
-    private static Optional<Parsed> parse(ParseResult result) {
-        if (!result.isSuccess()
-                || !SafeFeelSubset.isAllowed(result.parsedExpression().expression())) {
-            return Optional.empty();
-        }
-        List<String> names = new ArrayList<>();
-        collectNames(result.parsedExpression().expression(), names);
-        return Optional.of(new Parsed(result.parsedExpression(), names));
-    }
-
-    private static void collectNames(Object part, List<String> names) {
-        switch (part) {
-            case Ref ref -> {
-                List<String> path = CollectionConverters.asJava(ref.names());
-                names.add(path.getFirst());
-            }
-            case Iterable<?> items -> collectAll(items.iterator(), names);
-            case Product composed -> collectAll(composed.productIterator(), names);
-            default -> {}
-        }
-    }
-
-    private static void collectAll(Iterator<?> parts, List<String> names) {
-        while (parts.hasNext()) {
-            collectNames(parts.next(), names);
-        }
+    private static List<String> referencedNames(BoundedFeelParser.SyntaxTree tree) {
+        return tree.nodes().stream().filter(Ref.class::isInstance).map(node -> ((Ref) node).names().head()).toList();
     }
 }

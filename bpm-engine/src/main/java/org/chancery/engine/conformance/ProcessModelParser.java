@@ -6,7 +6,6 @@ import static org.chancery.engine.conformance.ModelDom.children;
 import static org.chancery.engine.conformance.ModelDom.extension;
 import static org.chancery.engine.conformance.ModelDom.isSet;
 
-import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,7 +63,7 @@ public final class ProcessModelParser {
 
     /** @throws org.operaton.bpm.model.xml.ModelException if the file is not valid BPMN */
     public static DomElement parseRoot(byte[] bpmn) {
-        return Bpmn.readModelFromStream(new ByteArrayInputStream(bpmn))
+        return Bpmn.readModelFromStream(SchemaLocationGuard.BPMN.check(bpmn))
                 .getDocument()
                 .getRootElement();
     }

@@ -1,5 +1,6 @@
 package org.chancery.engine.conformance;
 
+import org.camunda.feel.syntaxtree.PositionalFunctionParameters;
 import camundajar.impl.scala.Product;
 import camundajar.impl.scala.collection.Iterable;
 import camundajar.impl.scala.collection.Iterator;
@@ -37,6 +38,9 @@ final class SafeFeelSubset {
      * disagree because of it.
      */
     private static final int MAX_TREE_DEPTH = 100;
+
+    private static final int MAX_SCALE = 100;
+
 
     /** FEEL syntax node classes whose results are no larger than their operands. */
     private static final Set<String> ALLOWED_NODES = Set.of(
@@ -144,7 +148,7 @@ final class SafeFeelSubset {
         String name = part.getClass().getName();
         boolean known = !name.startsWith(SYNTAX)
                 || ALLOWED_NODES.contains(name.substring(SYNTAX.length()))
-                || part instanceof FunctionInvocation call && FUNCTIONS.contains(call.function())
+                || part instanceof FunctionInvocation call && FUNCTIONS.contains(call.function()) && !mayHaveLargeScale(call)
                 || part instanceof Filter filter && filter.filter() instanceof ConstNumber;
         return known
                 && depth <= MAX_TREE_DEPTH
@@ -154,6 +158,15 @@ final class SafeFeelSubset {
                     default -> true;
                 };
     }
+
+    /** Rounding to a scale of n computes a number with n digits. */
+    private static boolean mayHaveLargeScale(FunctionInvocation call) {
+        return Set.of("floor", "ceiling").contains(call.function())
+                && call.params() instanceof PositionalFunctionParameters arguments
+                && arguments.params().size() > 1
+                && !(arguments.params().last() instanceof ConstNumber scale && Math.abs(scale.value().toDouble()) <= MAX_SCALE);
+    }
+
 
     private static boolean allAllowed(Iterator<?> parts, int depth) {
         while (parts.hasNext()) {

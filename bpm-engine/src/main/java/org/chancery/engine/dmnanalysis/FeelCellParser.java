@@ -1,5 +1,6 @@
 package org.chancery.engine.dmnanalysis;
 
+import org.chancery.engine.conformance.BoundedFeelParser;
 import camundajar.impl.scala.Product;
 import camundajar.impl.scala.collection.Iterable;
 import camundajar.impl.scala.jdk.javaapi.CollectionConverters;
@@ -13,9 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.camunda.feel.api.FeelEngineApi;
-import org.camunda.feel.api.FeelEngineBuilder;
-import org.camunda.feel.api.ParseResult;
 import org.camunda.feel.syntaxtree.ArithmeticNegation;
 import org.camunda.feel.syntaxtree.AtLeastOne;
 import org.camunda.feel.syntaxtree.ClosedConstRangeBoundary;
@@ -43,8 +41,6 @@ import org.chancery.engine.gate.FeelTokens;
 /** Parses cells with the engine's own FEEL parser, so both interpret them identically. Nothing is evaluated. */
 final class FeelCellParser {
 
-    private static final FeelEngineApi FEEL = FeelEngineBuilder.forJava().build();
-
     private static final int MAX_LENGTH = 1_000;
     private static final int STEPS_PER_CHARACTER = 100;
     private static final double MAX_STEPS = 20_000_000;
@@ -65,16 +61,16 @@ final class FeelCellParser {
         return text.equals("-")
                 ? new ParsedCell.Blank()
                 : tests.computeIfAbsent(
-                        text, source -> parse(source, FEEL::parseUnaryTests, FeelCellParser::toUnaryTests));
+                        text, source -> parse(source, BoundedFeelParser.UNARY_TESTS, FeelCellParser::toUnaryTests));
     }
 
     /** Parses an output entry, input expression or literal expression. */
     ParsedCell parseExpression(String text) {
         return expressions.computeIfAbsent(
-                text, source -> parse(source, FEEL::parseExpression, FeelCellParser::toOutput));
+                text, source -> parse(source, BoundedFeelParser.EXPRESSION, FeelCellParser::toOutput));
     }
 
-    private ParsedCell parse(String text, Function<String, ParseResult> parser, Function<Exp, ParsedCell> converter) {
+    private ParsedCell parse(String text, BoundedFeelParser parser, Function<Exp, ParsedCell> converter) {
         if (text.isEmpty()) {
             return new ParsedCell.Blank();
         }
@@ -83,11 +79,8 @@ final class FeelCellParser {
         }
         budget.spend((long) estimateCost(text));
         try {
-            ParseResult parsed = parser.apply(text);
-            return parsed.isSuccess()
-                    ? converter.apply(parsed.parsedExpression().expression())
-                    : new ParsedCell.Invalid();
-        } catch (StackOverflowError nestedWithoutBrackets) {
+            return parser.parse(text).map(tree -> converter.apply(tree.root())).orElseGet(ParsedCell.Invalid::new);
+        } catch (BoundedFeelParser.TooComplexException | StackOverflowError nestedWithoutBrackets) {
             return new ParsedCell.TooComplex();
         }
     }

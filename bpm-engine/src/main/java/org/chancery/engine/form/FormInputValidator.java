@@ -165,7 +165,7 @@ public final class FormInputValidator {
             return reject(problems, new Problem(name, "field.too-short", Map.of("min", min)));
         }
         if (constraints.pattern().isPresent()
-                && !BoundedRegexInput.find(text, constraints.pattern().get())) {
+                && !constraints.pattern().get().matcher(text).find()) {
             return reject(problems, problem(name, "field.pattern"));
         }
         return field.check().isPresent()

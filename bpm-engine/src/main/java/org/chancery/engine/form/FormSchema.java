@@ -1,5 +1,6 @@
 package org.chancery.engine.form;
 
+import org.chancery.engine.LinearRegexCompiler;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -16,8 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
+import com.google.re2j.PatternSyntaxException;
 import java.util.stream.StreamSupport;
 
 /**
@@ -273,7 +273,7 @@ public record FormSchema(String id, List<FormField> fields) {
                     parseLength(validate.path("maxLength")),
                     Optional.ofNullable(validate.path("pattern").textValue())
                             .filter(pattern -> !pattern.isEmpty())
-                            .map(Pattern::compile),
+                            .map(pattern -> LinearRegexCompiler.compile(pattern, LinearRegexCompiler.MODEL_PROGRAM_SIZE).orElseThrow(() -> new PatternSyntaxException("too complex"))),
                     parseNumber(validate.path("min")),
                     parseNumber(validate.path("max")),
                     parseLength(component.path("decimalDigits")));

@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.conformance.BoundedFeelParser;
 import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
@@ -53,9 +54,18 @@ final class ExpressionRule implements ModelRule {
     }
 
     private static Stream<Finding> checkFeel(ModelFile file, Element element, String text) {
-        return Stream.concat(
+        String parent = String.valueOf(element.getParentNode().getLocalName());
+        if (parent.equals("textAnnotation") || parent.equals("annotationEntry")) {
+            return Stream.empty();
+        }
+        BoundedFeelParser parser = parent.equals("inputEntry") ? BoundedFeelParser.UNARY_TESTS : BoundedFeelParser.EXPRESSION;
+        try {
+            return Stream.concat(
                 FeelValidator.isTooLong(text) ? tooLong(file, element) : Stream.empty(),
-                toFinding(file, element, FeelValidator.findForbidden(text), "model.feel"));
+                toFinding(file, element, FeelValidator.findForbidden(text, parser), "model.feel"));
+        } catch (BoundedFeelParser.TooComplexException e) {
+            return tooLong(file, element);
+        }
     }
 
     private static Stream<Finding> tooLong(ModelFile file, Element element) {

@@ -1,5 +1,7 @@
 package org.chancery.engine.model;
 
+import org.operaton.bpm.engine.impl.scripting.SourceExecutableScript;
+import javax.script.Bindings;
 import java.util.Set;
 import javax.script.ScriptEngine;
 import javax.script.ScriptEngineFactory;
@@ -44,6 +46,24 @@ public final class FeelOnlyScriptEngineResolver extends DefaultScriptEngineResol
 
     /** Allows only inline scripts, which the rules have validated. Scripts from files or expressions are rejected. */
     public static final class InlineScriptFactory extends ScriptFactory {
+
+        private final BoundedFeelEngine feel;
+
+        public InlineScriptFactory(BoundedFeelEngine feel) {
+            this.feel = feel;
+        }
+
+        /** The resolver has refused other languages by the time that the script is evaluated. */
+        @Override
+        public ExecutableScript createScriptFromSource(String language, String source) {
+            return new SourceExecutableScript(language, source) {
+                @Override
+                public Object evaluate(ScriptEngine unbounded, VariableScope scope, Bindings variables) {
+                    return feel.evaluateScript(source, variables);
+                }
+            };
+        }
+
         @Override
         public ExecutableScript createScriptFromResource(String language, String resource) {
             throw notInline(resource);

@@ -1,27 +1,28 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.conformance.BoundedFeelParser;
+import java.util.Set;
+import org.camunda.feel.syntaxtree.Ref;
+import org.camunda.feel.syntaxtree.Exp;
+import org.camunda.feel.syntaxtree.ConstString;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.chancery.engine.gate.FeelTokens;
+import java.util.HashSet;
+import org.camunda.feel.syntaxtree.FunctionInvocation;
+import static camundajar.impl.scala.jdk.javaapi.CollectionConverters.asJava;
+import org.camunda.feel.syntaxtree.JavaFunctionInvocation;
+import org.camunda.feel.syntaxtree.ConstContext;
+import org.camunda.feel.syntaxtree.PositionalFunctionParameters;
+import org.camunda.feel.syntaxtree.QualifiedFunctionInvocation;
+import org.chancery.engine.conformance.BoundedFeelParser.SyntaxTree;
 
 /**
- * Restricts FEEL (DMN 1.3 §10) in models. It forbids non-deterministic functions (time and randomness), which cannot be
- * replayed, and sandbox escapes: Java functions (§10.3.2.13.3) and engine objects, which FEEL would read as contexts.
+ * Restricts the syntax tree of FEEL (DMN 1.3 §10), at deployment and before evaluation. It forbids Java functions
+ * (§10.3.2.13.3), engine objects, unsupported patterns, and functions that are unknown or cannot be replayed.
  */
 final class FeelValidator {
 
-    /**
-     * Non-deterministic calls are matched by suffix, because the engine's parser accepts an adjacent keyword
-     * ({@code thentoday()}) and any Unicode whitespace. The other names are allowed after one dot (member access), but
-     * not after two (end of a range).
-     */
-    private static final Pattern FORBIDDEN = Pattern.compile(
-            "(?:now|today|uuid)[\\s\\p{Z}\\p{C}]*\\(|random[\\s\\p{Z}\\p{C}]+number"
-                    + "|(?<![\\p{L}\\p{N}_])(?<!(?<!\\.)\\.)(?:external\\b"
-                    + "|(?:execution|caseExecution|externalTask|task|connector)[\\s\\p{Z}\\p{C}]*\\.)",
-            Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+    private static final Set<String> NON_DETERMINISTIC = Set.of("now", "today", "uuid", "random number");
+    private static final Set<String> ENGINE_OBJECTS = Set.of("execution", "caseExecution", "externalTask", "task", "connector");
 
     private FeelValidator() {}
 
@@ -30,21 +31,43 @@ final class FeelValidator {
         return text.length() > JuelValidator.MAX_LENGTH || JuelValidator.isTooDeep(text, 0);
     }
 
-    /** @return the forbidden part, or empty if there is none */
-    static Optional<String> findForbidden(String text) {
+    /**
+     * @return the forbidden part; empty if there is none, or if the text is not FEEL and so can never be evaluated
+     * @throws BoundedFeelParser.TooComplexException if the text is too costly to parse
+     */
+    static Optional<String> findForbidden(String text, BoundedFeelParser parser) {
         if (text.contains("${") || text.contains("#{")) {
             return Optional.of("${"); // the engine would compute the source from an expression
         }
-        Matcher found = FORBIDDEN.matcher(FeelTokens.TOKENS.matcher(text).replaceAll(FeelValidator::normalizeToken));
-        return found.find() ? Optional.of(found.group().strip()) : Optional.empty();
+        return parser.parse(text).flatMap(FeelValidator::findForbidden);
     }
 
-    /** Empties a string, replaces a comment with a space, and unquotes a name in backticks. */
-    private static String normalizeToken(MatchResult token) {
-        if (token.group("text") != null) {
-            return "\"\"";
+    static Optional<String> findForbidden(SyntaxTree tree) {
+        Set<String> defined = new HashSet<>();
+        for (Exp node : tree.nodes()) {
+            if (node instanceof ConstContext context) {
+                asJava(context.entries()).forEach(entry -> defined.add(entry._1()));
+            }
         }
-        String name = token.group("name");
-        return name == null ? " " : Matcher.quoteReplacement(name);
+        return tree.nodes().stream().flatMap(node -> findForbidden(node, defined).stream()).findFirst();
+    }
+
+    private static Optional<String> findForbidden(Exp node, Set<String> defined) {
+        return switch (node) {
+            case JavaFunctionInvocation java -> Optional.of("external");
+            case Ref ref when ref.names().size() > 1 -> Optional.of(ref.names().head()).filter(ENGINE_OBJECTS::contains);
+            case QualifiedFunctionInvocation call when !defined.contains(call.function()) -> Optional.of(call.function() + "()");
+            case FunctionInvocation call when !isAvailable(call.function(), defined) -> Optional.of(call.function() + "()");
+            case FunctionInvocation call when BoundedFeelFunctions.REGEX.contains(call.function())
+                    && call.params() instanceof PositionalFunctionParameters arguments
+                    && arguments.params().size() > 1
+                    && arguments.params().apply(1) instanceof ConstString pattern ->
+                Optional.of(pattern.value()).filter(text -> BoundedFeelFunctions.compile(text, "").isEmpty());
+            default -> Optional.empty();
+        };
+    }
+
+    private static boolean isAvailable(String function, Set<String> defined) {
+        return !NON_DETERMINISTIC.contains(function) && (defined.contains(function) || BoundedFeelFunctions.exists(function));
     }
 }

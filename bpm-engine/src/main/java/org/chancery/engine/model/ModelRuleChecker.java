@@ -1,5 +1,7 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.conformance.SchemaLocationGuard;
+import org.operaton.bpm.model.xml.ModelParseException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -103,7 +105,11 @@ public final class ModelRuleChecker {
 
     private static void readModel(String name, byte[] content, List<ModelFile> into, List<Finding> findings) {
         try {
-            into.add(ModelFile.read(name, content));
+            ModelFile file = ModelFile.read(name, content);
+            (name.endsWith(".dmn") ? SchemaLocationGuard.DMN : SchemaLocationGuard.BPMN).check(content);
+            into.add(file);
+        } catch (ModelParseException e) {
+            findings.add(new Finding(name, "", "model.schema-location", Map.of()));
         } catch (ModelFile.UnreadableModelException e) {
             findings.add(e.finding());
         }

@@ -1,5 +1,7 @@
 package org.chancery.engine.node;
 
+import org.chancery.engine.model.BoundedFeelEngine;
+import org.operaton.bpm.dmn.engine.impl.DefaultDmnEngineConfiguration;
 import org.chancery.engine.command.AuthorizationInterceptor;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -201,7 +203,10 @@ public final class EngineBootstrap {
         engine.setBeans(handlerBeans);
         engine.setExpressionManager(new RestrictedExpressionEvaluator(handlerBeans));
         engine.setScriptEngineResolver(new FeelOnlyScriptEngineResolver());
-        engine.setScriptFactory(new FeelOnlyScriptEngineResolver.InlineScriptFactory());
+        BoundedFeelEngine feel = new BoundedFeelEngine();
+        engine.setScriptFactory(new FeelOnlyScriptEngineResolver.InlineScriptFactory(feel));
+        engine.setDmnEngineConfiguration(new DefaultDmnEngineConfiguration().feelEngineFactory(() -> feel));
+        engine.setDmnHistoryEventProducer(new CaseDecisionHistoryProducer());
         engine.setResolverFactories(List.of(new FeelOnlyScriptEngineResolver.VariableResolverFactory()));
         engine.setEnableFetchScriptEngineFromProcessApplication(false);
         engine.setEnableScriptEngineLoadExternalResources(false);

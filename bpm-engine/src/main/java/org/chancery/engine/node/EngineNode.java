@@ -83,6 +83,7 @@ public final class EngineNode implements Engine {
     private final CommitGate gate;
     private final RecoveryCoordinator recovery;
     private final Ledger ledger;
+    private final MonitoredJobExecutor jobs = new MonitoredJobExecutor();
     private final InstantSource clock;
     private final SubjectKeyStore keys;
     private final ShardContext shard;
@@ -235,6 +236,7 @@ public final class EngineNode implements Engine {
                 List.of(bootstrap.plugin()),
                 Map.of(),
                 Optional.of(gate));
+        settings.setJobExecutor(jobs);
         settings.buildProcessEngine();
         return settings;
     }
@@ -367,6 +369,12 @@ public final class EngineNode implements Engine {
     public long replayLag() {
         return Math.max(0, ledger.head().size() - gate.appliedLeaves().watermark());
     }
+
+    @Override
+    public Duration longestRunningJob() {
+        return jobs.longestRunningJob();
+    }
+
 
     @Override
     public NodeWorkload workload() {

@@ -164,6 +164,12 @@ public final class ShardedEngine implements Engine {
     }
 
     @Override
+    public Duration longestRunningJob() {
+        return shards.engines().stream().map(Engine::longestRunningJob).max(Duration::compareTo).orElse(Duration.ZERO);
+    }
+
+
+    @Override
     public NodeWorkload workload() {
         return shards.engines().stream()
                 .map(Engine::workload)

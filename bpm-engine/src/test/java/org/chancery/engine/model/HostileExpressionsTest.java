@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.conformance.BoundedFeelParser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.model.ModelCheckFixture.condition;
@@ -225,7 +226,7 @@ class HostileExpressionsTest {
         }
         assertThat(names).containsExactlyElementsOf(known);
         assertThat(names)
-                .filteredOn(name -> FeelValidator.findForbidden(name + "(1)").isPresent())
+                .filteredOn(name -> FeelValidator.findForbidden(name + "(1)", BoundedFeelParser.EXPRESSION).isPresent())
                 .containsExactly("now", "random number", "today", "uuid");
     }
 }

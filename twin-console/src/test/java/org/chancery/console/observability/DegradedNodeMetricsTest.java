@@ -40,6 +40,16 @@ class DegradedNodeMetricsTest {
     private Engine engine;
 
     @Test
+    void stuckJobShowsInHealthAndMetrics() {
+        engine = stub(Engine.class, Map.of("longestRunningJob", none -> Duration.ofMinutes(3)));
+        new NodeMetrics(engine, Tags.empty()).bindTo(registry);
+
+        assertThat(value("chancery.jobs.longest.running")).isEqualTo(180);
+        assertThat(new JobsHealthIndicator(engine).health().getStatus().getCode()).isEqualTo("DOWN");
+    }
+
+
+    @Test
     void leavesThatAreNotReplayedAndRowsAndNodesThatDifferAreCounted() {
         Map<String, PeerComparison> others = Map.of(
                 "voter-2", new PeerComparison(7, START, List.of()),

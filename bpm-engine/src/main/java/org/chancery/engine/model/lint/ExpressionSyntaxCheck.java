@@ -1,21 +1,10 @@
 package org.chancery.engine.model.lint;
 
-import org.camunda.feel.api.FeelEngineApi;
-import org.camunda.feel.api.FeelEngineBuilder;
+import org.chancery.engine.conformance.BoundedFeelParser;
 import org.w3c.dom.Element;
 
 /** Checks the syntax of expressions (§8.4.6). The engine would fail only when the first case evaluates them. */
 final class ExpressionSyntaxCheck {
-
-    /** The FEEL parser backtracks over brackets, which takes time exponential in their depth. */
-    private static final int MAX_BRACKETS = 4;
-
-    private static final int MAX_LENGTH = 1_000;
-
-    /** Loaded lazily, because it takes a second. */
-    private static final class Parser {
-        static final FeelEngineApi FEEL = FeelEngineBuilder.forJava().build();
-    }
 
     private ExpressionSyntaxCheck() {}
 
@@ -46,14 +35,10 @@ final class ExpressionSyntaxCheck {
     }
 
     private static boolean isInvalidFeel(String text) {
-        if (text.length() > MAX_LENGTH
-                || text.chars().filter(c -> "([{".indexOf(c) >= 0).count() > MAX_BRACKETS) {
-            return false;
-        }
         try {
-            return !Parser.FEEL.parseExpression(text).isSuccess();
-        } catch (StackOverflowError tooDeep) {
-            return true;
+            return BoundedFeelParser.EXPRESSION.parse(text).isEmpty();
+        } catch (BoundedFeelParser.TooComplexException reportedAsTooLong) {
+            return false;
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.features.city.twin.ngsi;
 
+import org.chancery.engine.LinearRegexCompiler;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import java.util.Optional;
@@ -14,7 +15,6 @@ public final class BoundedRegex implements Predicate<String> {
 
     private static final int MAX_LENGTH = 200;
     private static final int MAX_PROGRAM_SIZE = 500;
-    private static final java.util.regex.Pattern COUNT = java.util.regex.Pattern.compile("(\\d+),?}");
 
     private final Pattern pattern;
 
@@ -31,20 +31,7 @@ public final class BoundedRegex implements Predicate<String> {
      * @throws PatternSyntaxException if the expression is invalid
      */
     public static Optional<Pattern> compile(String text) {
-        return Optional.of(text)
-                .filter(any -> text.length() <= MAX_LENGTH && estimateRepetitions(text) <= MAX_PROGRAM_SIZE)
-                .map(Pattern::compile)
-                .filter(pattern -> pattern.programSize() <= MAX_PROGRAM_SIZE);
-    }
-
-    /** Estimates the expansion during compilation. Repetition counts multiply when nested, which requires a group. */
-    private static double estimateRepetitions(String text) {
-        return text.contains(")")
-                ? COUNT.matcher(text)
-                        .results()
-                        .mapToDouble(count -> Math.max(1, Double.parseDouble(count.group(1))))
-                        .reduce(1, (one, other) -> one * other)
-                : 1;
+        return text.length() <= MAX_LENGTH ? LinearRegexCompiler.compile(text, MAX_PROGRAM_SIZE) : Optional.empty();
     }
 
     /** Returns whether the pattern matches anywhere in the text. */
