@@ -20,6 +20,7 @@ import org.springframework.util.unit.DataSize;
  * @param voters the voters in this process
  * @param database the engine database
  * @param anonymousRateLimit per-address rate limit for anonymous receipt requests
+ * @param filingsPerHour applications that one account may submit per hour to each shard; the demo profile raises it
  * @param signatures signature algorithms in addition to Ed25519
  * @param minFreeDisk free space on the data directory's fullest disk below which writes stop; 0 disables the check
  * @param operatorToken file whose first line is the token required to read {@code /actuator/prometheus}; default
@@ -38,6 +39,7 @@ public record ChanceryProperties(
         @DefaultValue Voters voters,
         @DefaultValue Database database,
         @DefaultValue AnonymousRateLimit anonymousRateLimit,
+        @DefaultValue("10") int filingsPerHour,
         @DefaultValue Signatures signatures,
         @DefaultValue("512MB") DataSize minFreeDisk,
         @DefaultValue("") Path operatorToken,
@@ -45,6 +47,9 @@ public record ChanceryProperties(
         @DefaultValue("false") boolean directDeployment) {
 
     public ChanceryProperties {
+        if (filingsPerHour < 1) {
+            throw new IllegalArgumentException("chancery.filings-per-hour must be 1 or more");
+        }
         data = data.toAbsolutePath().normalize();
         calendars = calendars == null ? Path.of("") : calendars; // an empty string binds to null
         operatorToken = operatorToken == null ? Path.of("") : operatorToken;

@@ -217,6 +217,7 @@ class NodeConfiguration {
                         BusinessRegistrationChecks.all(clock, legal),
                         true)
                 .withDataDirectory(properties.data().resolve("engine"))
+                .withFilingsPerHour(properties.filingsPerHour())
                 .withDirectDeployment(properties.directDeployment());
     }
 

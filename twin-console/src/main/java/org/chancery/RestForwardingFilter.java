@@ -1,6 +1,5 @@
 package org.chancery;
 
-import org.chancery.engine.Permission;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -24,6 +23,7 @@ import org.chancery.engine.Command;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Permission;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.engine.node.EngineRestEndpoint;

@@ -1,6 +1,7 @@
 package org.chancery.engine;
 
 import static org.chancery.engine.Permission.Check.NODE;
+
 /**
  * A service whose {@linkplain Command commands} leave no record by which the next leader could deduplicate them. They
  * are sent only to a leader that has just answered a probe. If the response is lost, they fail with

@@ -1,9 +1,10 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Actor.Role.AUDITOR;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Permission.Check.OBJECT;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,23 +31,34 @@ public interface BacktestService {
      * @throws EngineException.NotPermitted if the service has no active version, the files are unreadable, or two runs
      *     are already in progress on this node
      */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     String start(Actor actor, Request request);
 
     /** Cancels a run after the current case. Restricted to the user who started it and administrators. */
-    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     void cancel(Actor actor, String run);
 
     /** @throws EngineException.NotFound if the run is not among this node's last eight */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     Run get(Actor actor, String run);
 
     /** Returns the latest run of exactly these files against the active version, in any state. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     Optional<Run> findLatest(Actor actor, ModelFiles files);
 
     /** Returns the summary of this node's last finished run of exactly these files against the active version. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     Optional<Summary> findLatestSummary(Actor actor, ModelFiles files);
 
     /**
@@ -54,7 +66,10 @@ public interface BacktestService {
      * fact are listed only for users who may see every case, because an analyst could craft a condition that leaks the
      * fact.
      */
-    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     List<CaseResult> cases(Actor actor, String run);
 
     /**

@@ -1,9 +1,10 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Permission.Check.PUBLIC;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Permission.Check.PUBLIC;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,10 @@ public interface CaseCertificationService {
      * @throws EngineException.AlreadyDone if the deviation is already recorded
      * @throws EngineException.InvalidInput if the reason is invalid; the problem's field is {@code ground}
      */
-    @Permission(value = OBJECT, roles = {AUDITOR, ADMINISTRATOR}, denial = "deviation.not-authorised")
+    @Permission(
+            value = OBJECT,
+            roles = {AUDITOR, ADMINISTRATOR},
+            denial = "deviation.not-authorised")
     @Command("certifications.propose")
     void propose(Actor actor, @RouteByCase String caseNumber, FindingRef deviation, String reason);
 
@@ -52,7 +56,10 @@ public interface CaseCertificationService {
      * @throws EngineException.NotFound if the deviation or proposal does not exist
      * @throws EngineException.AlreadyDone if the deviation is already recorded
      */
-    @Permission(value = OBJECT, roles = {AUDITOR, ADMINISTRATOR}, denial = "deviation.not-authorised")
+    @Permission(
+            value = OBJECT,
+            roles = {AUDITOR, ADMINISTRATOR},
+            denial = "deviation.not-authorised")
     @Command("certifications.confirm")
     void confirm(Actor actor, @RouteByCase String caseNumber, FindingRef deviation, long proposal);
 

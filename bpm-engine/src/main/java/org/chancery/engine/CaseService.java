@@ -1,8 +1,9 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Permission.Check.PUBLIC;
-import static org.chancery.engine.Permission.Check.OBJECT;
 import static org.chancery.engine.Actor.Role.APPLICANT;
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Permission.Check.PUBLIC;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

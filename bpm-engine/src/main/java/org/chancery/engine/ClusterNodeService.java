@@ -2,6 +2,7 @@ package org.chancery.engine;
 
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Actor.Role.AUDITOR;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,9 @@ import org.chancery.ledger.ClusterMembership;
 public interface ClusterNodeService {
 
     /** Returns the nodes and the latest change requests. Restricted to administrators and auditors. */
-    @Permission(roles = {ADMINISTRATOR, AUDITOR}, denial = "nodes.administrators-only")
+    @Permission(
+            roles = {ADMINISTRATOR, AUDITOR},
+            denial = "nodes.administrators-only")
     Overview overview(Actor actor);
 
     /**

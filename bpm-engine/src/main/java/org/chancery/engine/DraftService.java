@@ -1,9 +1,10 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Actor.Role.AUDITOR;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Permission.Check.OBJECT;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,9 @@ public interface DraftService {
      * @param title a short description of the intended change
      * @return the draft id
      */
-    @Permission(roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "workbench.analysts-only")
     @Command("drafts.create-from-version")
     String createFromVersion(Actor actor, ModelRevisionRef.DeployedVersion base, String title);
 
@@ -47,7 +50,9 @@ public interface DraftService {
      * @param service key of the main process
      * @return the draft id
      */
-    @Permission(roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "workbench.analysts-only")
     @Command("drafts.create")
     String create(Actor actor, String service, String title, Map<String, String> files);
 
@@ -60,53 +65,79 @@ public interface DraftService {
      * @throws EngineException.NotPermitted if the actor is not the editor or the draft is closed
      * @throws EngineException.AlreadyDone if {@code after} is not the latest revision
      */
-    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "workbench.analysts-only")
     @Command("drafts.save")
     void save(Actor actor, ModelRevisionRef.DraftRevision after, Map<String, String> written, Set<String> removed);
 
     /** Adds a revision with the files of an earlier one. */
-    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "workbench.analysts-only")
     @Command("drafts.restore")
     void restore(Actor actor, ModelRevisionRef.DraftRevision earlier);
 
     /** Names a revision, which highlights it in the timeline. */
-    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "workbench.analysts-only")
     @Command("drafts.name-revision")
     void nameRevision(Actor actor, ModelRevisionRef.DraftRevision revision, String name);
 
     /** Makes the actor the editor. The previous editor's saved work is retained. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "workbench.analysts-only")
     @Command("drafts.take-over")
     void takeOver(Actor actor, String draft);
 
     /** Closes a draft, which remains readable. Restricted to its editor. */
-    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "workbench.analysts-only")
     @Command("drafts.discard")
     void discard(Actor actor, String draft);
 
     /** @param element id of an element, rule or field; empty for the file as a whole */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     @Command("drafts.add-comment")
     String addComment(Actor actor, String draft, String file, String element, String text);
 
     /** Marks a comment as resolved. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "workbench.analysts-only")
     @Command("drafts.resolve-comment")
     void resolveComment(Actor actor, String draft, String comment);
 
     /** Lists the open drafts, then the last 100 closed ones, each most recently changed first. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     List<Draft> list(Actor actor);
 
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     Draft get(Actor actor, String id);
 
     /** Returns the draft's revisions, newest first. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     List<Revision> revisions(Actor actor, String draft);
 
     /** Returns the draft's comments, oldest first. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     List<Comment> comments(Actor actor, String draft);
 
     /**

@@ -55,7 +55,6 @@ public interface Engine extends EngineServices, AutoCloseable {
     /** Returns how long this node's oldest running timer or asynchronous step has run; zero if none is running. */
     Duration longestRunningJob();
 
-
     /** Returns the pending work according to this node's database. */
     NodeWorkload workload();
 

@@ -25,6 +25,7 @@ import org.chancery.ledger.proof.NodeSigningKey;
  * @param documents the policy for documents attached to cases
  * @param directDeployment whether a single analyst may deploy without an approved {@linkplain ReleaseService release}
  * @param timers background task intervals
+ * @param filingsPerHour applications that one account may submit to each shard
  */
 public record EngineConfig(
         String nodeId,
@@ -39,7 +40,8 @@ public record EngineConfig(
         List<NotificationChannel> channels,
         DocumentPolicy documents,
         boolean directDeployment,
-        TimerSettings timers) {
+        TimerSettings timers,
+        int filingsPerHour) {
 
     private static final long DEFAULT_SNAPSHOT_INTERVAL = 10_000;
 
@@ -49,7 +51,7 @@ public record EngineConfig(
         channels = List.copyOf(channels);
     }
 
-    /** Creates a configuration with unsigned records and direct deployment enabled. */
+    /** Creates a configuration with unsigned records, direct deployment and no limit on filings. */
     public EngineConfig(
             String nodeId,
             Database database,
@@ -70,7 +72,8 @@ public record EngineConfig(
                 List.of(),
                 DocumentPolicy.DEFAULT,
                 true,
-                TimerSettings.DEFAULT);
+                TimerSettings.DEFAULT,
+                Integer.MAX_VALUE);
     }
 
     /** Returns a copy that signs its records with this key. */
@@ -113,6 +116,11 @@ public record EngineConfig(
         return with(copy -> copy.timers = intervals);
     }
 
+    /** Returns a copy with this limit on each account's applications. */
+    public EngineConfig withFilingsPerHour(int limit) {
+        return with(copy -> copy.filingsPerHour = limit);
+    }
+
     /** Returns the configuration for a shard's engine. Each additional shard has its own directory or schema. */
     public EngineConfig forShard(String name) {
         if (!name.matches(ShardRegistry.NAME_PATTERN)) {
@@ -148,7 +156,8 @@ public record EngineConfig(
                 copy.channels,
                 copy.documents,
                 copy.directDeployment,
-                copy.timers);
+                copy.timers,
+                copy.filingsPerHour);
     }
 
     /** The settings that a copy can change. */
@@ -162,6 +171,7 @@ public record EngineConfig(
         DocumentPolicy documents = documents();
         boolean directDeployment = directDeployment();
         TimerSettings timers = timers();
+        int filingsPerHour = filingsPerHour();
     }
 
     /** Returns the office's business calendar; empty if no service starts legal clocks. */

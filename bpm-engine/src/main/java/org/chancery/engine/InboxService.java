@@ -1,9 +1,10 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Permission.Check.SELF;
 import static org.chancery.engine.Actor.Role.CLERK;
 import static org.chancery.engine.Actor.Role.SUPERVISOR;
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Permission.Check.SELF;
+
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -104,7 +105,10 @@ public interface InboxService {
      * @throws EngineException.InvalidInput if it contains search text, which could be personal data that an erasure
      *     would miss
      */
-    @Permission(value = OBJECT, roles = {CLERK, SUPERVISOR}, denial = "task.inbox-staff")
+    @Permission(
+            value = OBJECT,
+            roles = {CLERK, SUPERVISOR},
+            denial = "task.inbox-staff")
     @Command("inboxes.save-filter")
     void saveFilter(Actor actor, String name, String group, Filter filter, Sort sort);
 
@@ -117,7 +121,10 @@ public interface InboxService {
     @Permission(SELF)
     boolean isAutoAdvance(Actor actor);
 
-    @Permission(value = SELF, roles = {CLERK, SUPERVISOR}, denial = "task.inbox-staff")
+    @Permission(
+            value = SELF,
+            roles = {CLERK, SUPERVISOR},
+            denial = "task.inbox-staff")
     @Command("inboxes.set-auto-advance")
     void setAutoAdvance(Actor actor, boolean enabled);
 

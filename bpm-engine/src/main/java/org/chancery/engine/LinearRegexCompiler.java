@@ -1,8 +1,8 @@
 package org.chancery.engine;
 
-import java.util.Optional;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 
 /** Compiles untrusted regular expressions. RE2 never backtracks, so a search costs text length times program size. */
@@ -14,12 +14,15 @@ public final class LinearRegexCompiler {
     private static final int MAX_LENGTH = 1_000;
     private static final int MAX_EXPANSION = 100_000;
 
-    private static final java.util.regex.Pattern COUNT = java.util.regex.Pattern.compile("([)E])?\\{(?:\\d+,)?(\\d+),?}");
-    private static final java.util.regex.Pattern ESCAPE = java.util.regex.Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|.)");
+    private static final java.util.regex.Pattern COUNT =
+            java.util.regex.Pattern.compile("([)E])?\\{(?:\\d+,)?(\\d+),?}");
+    private static final java.util.regex.Pattern ESCAPE =
+            java.util.regex.Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|.)");
     private static final Pattern IGNORES_CASE = Pattern.compile("\\(\\?[a-zA-Z]*i");
 
     /** Whatever may include U+1C80 to U+1C88. RE2/J 1.8 loops for ever when it folds their case. */
-    private static final Pattern UNFOLDABLE = Pattern.compile("\\\\x\\{|[\\x{1c80}-\\x{1c88}]|[\\x00-\\x{1c7f}]-\\\\?[^\\x00-\\x{1c7f}]");
+    private static final Pattern UNFOLDABLE =
+            Pattern.compile("\\\\x\\{|[\\x{1c80}-\\x{1c88}]|[\\x00-\\x{1c7f}]-\\\\?[^\\x00-\\x{1c7f}]");
 
     private LinearRegexCompiler() {}
 
@@ -32,7 +35,8 @@ public final class LinearRegexCompiler {
         return Optional.of(source)
                 .filter(text -> text.length() <= MAX_LENGTH && estimateExpansion(text) <= MAX_EXPANSION)
                 .map(text -> ESCAPE.matcher(text).replaceAll(escape -> escape.group(1) == null ? "$0" : "\\\\x{$1}"))
-                .filter(text -> !IGNORES_CASE.matcher(text).find() || !UNFOLDABLE.matcher(text).find())
+                .filter(text -> !IGNORES_CASE.matcher(text).find()
+                        || !UNFOLDABLE.matcher(text).find())
                 .map(Pattern::compile)
                 .filter(pattern -> pattern.programSize() <= maxProgramSize);
     }

@@ -1,8 +1,9 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Permission.Check.NODE;
 import static org.chancery.engine.Permission.Check.OBJECT;
 import static org.chancery.engine.Permission.Check.SELF;
-import static org.chancery.engine.Permission.Check.NODE;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

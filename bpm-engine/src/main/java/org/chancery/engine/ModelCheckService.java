@@ -1,8 +1,9 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Actor.Role.AUDITOR;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+
 import java.util.List;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
@@ -10,7 +11,9 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 public interface ModelCheckService {
 
     /** Validates the files. Read-only; requires read access to {@link DraftService}. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     Result check(Actor actor, ModelFiles files);
 
     /**

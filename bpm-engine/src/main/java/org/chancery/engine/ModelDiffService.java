@@ -1,8 +1,9 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Actor.Role.AUDITOR;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,7 +18,9 @@ public interface ModelDiffService {
      * Returns the changes, most severe first. After 500 changes of one severity, a final entry gives the number
      * omitted. Read-only; requires read access to {@link DraftService}.
      */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     List<Change> compare(Actor actor, ModelFiles before, ModelFiles after);
 
     /** The impact of a change, most severe first. */

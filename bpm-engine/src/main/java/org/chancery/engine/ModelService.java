@@ -1,9 +1,10 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Permission.Check.PUBLIC;
-import static org.chancery.engine.Actor.Role.ANALYST;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Actor.Role.ANALYST;
 import static org.chancery.engine.Permission.Check.NODE;
+import static org.chancery.engine.Permission.Check.PUBLIC;
+
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -33,7 +34,9 @@ public interface ModelService {
      * @throws EngineException.NotPermitted unless the actor is an analyst or administrator and the node allows
      *     {@linkplain EngineConfig#directDeployment direct deployments}; see {@link ReleaseService}
      */
-    @Permission(roles = {ANALYST, ADMINISTRATOR}, denial = "model.deploy-not-permitted")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "model.deploy-not-permitted")
     @Command(value = "models.deploy", onRetry = "findDeployed")
     List<Version> deploy(Actor actor, String name, Map<String, byte[]> resources);
 

@@ -1,9 +1,10 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Actor.Role.AUDITOR;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Actor.Role.AUDITOR;
 import static org.chancery.engine.Actor.Role.PROCESS_OPERATOR;
+import static org.chancery.engine.Permission.Check.OBJECT;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,15 +33,21 @@ public interface ProcessAdminService {
     }
 
     /** Returns the incidents grouped by cause, largest group first. */
-    @Permission(roles = {ADMINISTRATOR, PROCESS_OPERATOR}, denial = "operation.role")
+    @Permission(
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR},
+            denial = "operation.role")
     List<Cause> causes(Actor actor);
 
     /** Returns up to {@link CaseService#MAX_RESULTS} of a cause's oldest incidents; empty if the cause is resolved. */
-    @Permission(roles = {ADMINISTRATOR, PROCESS_OPERATOR}, denial = "operation.role")
+    @Permission(
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR},
+            denial = "operation.role")
     List<Incident> incidents(Actor actor, String cause, int limit);
 
     /** Returns a failed job's stack trace without exception messages; empty for an external task. */
-    @Permission(roles = {ADMINISTRATOR, PROCESS_OPERATOR}, denial = "operation.role")
+    @Permission(
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR},
+            denial = "operation.role")
     Optional<String> stackTrace(Actor actor, @RouteById String incident);
 
     /**
@@ -50,7 +57,9 @@ public interface ProcessAdminService {
      * @throws EngineException.InvalidInput if the text may identify a person; see
      *     {@link CaseCertificationService#propose}
      */
-    @Permission(roles = {ADMINISTRATOR, PROCESS_OPERATOR}, denial = "operation.role")
+    @Permission(
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR},
+            denial = "operation.role")
     @Command("admin.save-note")
     void saveNote(Actor actor, String cause, String text);
 
@@ -59,12 +68,17 @@ public interface ProcessAdminService {
      *
      * @throws EngineException.AlreadyDone if the incident is already resolved
      */
-    @Permission(value = OBJECT, roles = {ADMINISTRATOR, PROCESS_OPERATOR}, denial = "operation.role")
+    @Permission(
+            value = OBJECT,
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR},
+            denial = "operation.role")
     @Command("admin.retry")
     void retry(Actor actor, @RouteById String incident, Reason reason);
 
     /** Returns the parts of a case's state that an operator can change. */
-    @Permission(roles = {ADMINISTRATOR, PROCESS_OPERATOR}, denial = "operation.role")
+    @Permission(
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR},
+            denial = "operation.role")
     ExecutionState executionState(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -74,7 +88,10 @@ public interface ProcessAdminService {
      * @throws EngineException.AlreadyDone if the value has changed since
      * @throws EngineException.NotPermitted if the variable has a {@link Lock}
      */
-    @Permission(value = OBJECT, roles = {ADMINISTRATOR, PROCESS_OPERATOR}, denial = "operation.role")
+    @Permission(
+            value = OBJECT,
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR},
+            denial = "operation.role")
     @Command("admin.edit-variable")
     void editVariable(
             Actor actor, @RouteByCase String caseNumber, String name, String before, String after, Reason reason);
@@ -86,7 +103,10 @@ public interface ProcessAdminService {
      * @throws EngineException.NotPermitted if it would skip a task, decision or deadline, carry out a decision again,
      *     or end the case
      */
-    @Permission(value = OBJECT, roles = {ADMINISTRATOR, PROCESS_OPERATOR}, denial = "operation.role")
+    @Permission(
+            value = OBJECT,
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR},
+            denial = "operation.role")
     @Command("admin.modify")
     void modify(Actor actor, @RouteByCase String caseNumber, Modification modification, Reason reason);
 
@@ -95,26 +115,38 @@ public interface ProcessAdminService {
      *
      * @param expectedTokens the expected {@link ExecutionState#tokens}
      */
-    @Permission(value = OBJECT, roles = {ADMINISTRATOR, PROCESS_OPERATOR}, denial = "operation.role")
+    @Permission(
+            value = OBJECT,
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR},
+            denial = "operation.role")
     @Command("admin.restart")
     void restart(Actor actor, @RouteByCase String caseNumber, List<String> expectedTokens, Reason reason);
 
     /** Suspends or resumes a case and its called processes. Its legal clock keeps running. */
-    @Permission(value = OBJECT, roles = {ADMINISTRATOR, PROCESS_OPERATOR}, denial = "operation.role")
+    @Permission(
+            value = OBJECT,
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR},
+            denial = "operation.role")
     @Command("admin.set-case-suspended")
     void setCaseSuspended(Actor actor, @RouteByCase String caseNumber, boolean suspended, Reason reason);
 
     /** Returns each service with its versions, sorted by key. */
-    @Permission(roles = {ADMINISTRATOR, PROCESS_OPERATOR}, denial = "operation.role")
+    @Permission(
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR},
+            denial = "operation.role")
     List<Service> services(Actor actor);
 
     /** Suspends or resumes new applications for a service, in all versions and shards. */
-    @Permission(roles = {ADMINISTRATOR, PROCESS_OPERATOR}, denial = "operation.role")
+    @Permission(
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR},
+            denial = "operation.role")
     @Command("admin.set-service-suspended")
     void setServiceSuspended(Actor actor, String service, boolean suspended, Reason reason);
 
     /** Previews how a {@linkplain Request#migration migration} would map the elements with active cases. */
-    @Permission(roles = {ADMINISTRATOR, PROCESS_OPERATOR}, denial = "operation.role")
+    @Permission(
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR},
+            denial = "operation.role")
     List<Mapping> mappings(Actor actor, Request migration);
 
     /**
@@ -136,19 +168,28 @@ public interface ProcessAdminService {
     void submitBatch(Actor actor, String batch, DryRun dryRun, Reason reason);
 
     /** Returns the latest 100 batches, newest first. */
-    @Permission(roles = {ADMINISTRATOR, PROCESS_OPERATOR, AUDITOR}, denial = "operation.role")
+    @Permission(
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR, AUDITOR},
+            denial = "operation.role")
     List<Batch> batches(Actor actor);
 
     /** Finds a batch by id. */
-    @Permission(roles = {ADMINISTRATOR, PROCESS_OPERATOR, AUDITOR}, denial = "operation.role")
+    @Permission(
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR, AUDITOR},
+            denial = "operation.role")
     Optional<Batch> findBatch(Actor actor, String batch);
 
     /** Returns the items that were rejected, or were retried and failed again. */
-    @Permission(roles = {ADMINISTRATOR, PROCESS_OPERATOR, AUDITOR}, denial = "operation.role")
+    @Permission(
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR, AUDITOR},
+            denial = "operation.role")
     List<Failure> failures(Actor actor, String batch);
 
     /** @throws EngineException.AlreadyDone if the batch's state does not allow the operation */
-    @Permission(value = OBJECT, roles = {ADMINISTRATOR, PROCESS_OPERATOR, AUDITOR}, denial = "operation.role")
+    @Permission(
+            value = OBJECT,
+            roles = {ADMINISTRATOR, PROCESS_OPERATOR, AUDITOR},
+            denial = "operation.role")
     @Command("admin.control-batch")
     void controlBatch(Actor actor, String batch, BatchControl control, Reason reason);
 

@@ -1,11 +1,12 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Permission.Check.PUBLIC;
-import static org.chancery.engine.Permission.Check.SELF;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.Permission.Check.SELF;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -38,7 +39,10 @@ public interface ReleaseService {
      *     does not cover cases that must be migrated immediately
      * @throws EngineException.InvalidInput for the field {@code ground}, {@code effective} or {@code cutOver}
      */
-    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "workbench.analysts-only")
     @Command("releases.propose")
     String propose(Actor actor, Terms terms, Evidence evidence);
 
@@ -47,7 +51,10 @@ public interface ReleaseService {
      *
      * @throws EngineException.NotPermitted with the code from {@link #approvalBlocker}
      */
-    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "workbench.analysts-only")
     @Command("releases.approve")
     void approve(Actor actor, String releaseId);
 
@@ -56,12 +63,18 @@ public interface ReleaseService {
      *
      * @param reason public, like the proposal's reason
      */
-    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "workbench.analysts-only")
     @Command("releases.send-back")
     void sendBack(Actor actor, String releaseId, String reason);
 
     /** Withdraws a proposal before approval. Restricted to its proposer and the draft's editor. */
-    @Permission(value = OBJECT, roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "workbench.analysts-only")
     @Command("releases.withdraw")
     void withdraw(Actor actor, String releaseId);
 
@@ -71,16 +84,22 @@ public interface ReleaseService {
      *
      * @param reason public, like the proposal's reason
      */
-    @Permission(roles = {ANALYST, ADMINISTRATOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR},
+            denial = "workbench.analysts-only")
     @Command("releases.revoke")
     void revoke(Actor actor, String releaseId, String reason);
 
     /** Returns the problems that currently prevent proposing the revision that the evidence covers. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     List<Blocker> proposalBlockers(Actor actor, Evidence evidence);
 
     /** Returns the problem, if any, that currently prevents this user from approving the release. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     Optional<Blocker> approvalBlocker(Actor actor, String releaseId);
 
     /**
@@ -89,23 +108,33 @@ public interface ReleaseService {
      *
      * @param renamed see {@link Terms#renamed}
      */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     List<Mapping> mappings(Actor actor, ModelRevisionRef.DraftRevision revision, Map<String, String> renamed);
 
     /** Returns the draft's releases, newest first. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     List<Release> listByDraft(Actor actor, String draft);
 
     /** Returns releases awaiting approval or their date, and failed ones whose draft is open, oldest first. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     List<Release> pending(Actor actor);
 
     /** Returns the progress of the release's case migration across all shards. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     Progress progress(Actor actor, String releaseId);
 
     /** Returns the bundled services that were not deployed because they would replace the office's own release. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     List<BundledService> skippedBundles(Actor actor);
 
     /** Returns each version of a process with the period in which it was active, newest first. */
@@ -126,7 +155,9 @@ public interface ReleaseService {
     void recordDeniedAttempt(Actor actor, EntryPoint entryPoint);
 
     /** Returns the latest 100 denied attempts. Restricted to auditors and administrators. */
-    @Permission(roles = {AUDITOR, ADMINISTRATOR}, denial = "audit.auditors-only")
+    @Permission(
+            roles = {AUDITOR, ADMINISTRATOR},
+            denial = "audit.auditors-only")
     List<DeniedAttempt> deniedAttempts(Actor actor);
 
     /** Determines what happens to cases running under the replaced version. */

@@ -1,9 +1,10 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Permission.Check.PUBLIC;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Permission.Check.PUBLIC;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,9 @@ public interface ScenarioService {
     /**
      * Warms up a sandbox for these files, which takes seconds the first time. Does nothing while a scenario is running.
      */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     void prepare(Actor actor, ModelFiles files);
 
     /** Runs every {@code .scenario} file against the other files. */
@@ -39,7 +42,9 @@ public interface ScenarioService {
      * @param shouldContinue called on the caller's thread with each result and the number remaining; returning false
      *     stops the run
      */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     Report run(Actor actor, ModelFiles files, Set<String> selected, BiPredicate<Result, Integer> shouldContinue);
 
     /** Returns the names of the {@code .scenario} files that only define the default application for others. */
@@ -47,7 +52,9 @@ public interface ScenarioService {
     Set<String> sharedFiles(ModelFiles files);
 
     /** Runs a scenario text, which may be empty, and returns the resulting state and available actions. */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     Playback play(Actor actor, ModelFiles files, String text);
 
     /**
@@ -56,7 +63,9 @@ public interface ScenarioService {
      * @param languageTag language of the added sentences: {@code en}, otherwise Chinese
      * @throws EngineException.InvalidInput if the move's values are invalid for its form
      */
-    @Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
     Playback record(Actor actor, ModelFiles files, String text, Move move, String languageTag);
 
     /** Returns all sentence patterns of the scenario language. */

@@ -70,7 +70,9 @@ public interface ServiceTaskHandler {
 
         /**
          * Stores a result about a person as a read-only personal field. It is encrypted with that person's key and
-         * becomes unreadable on erasure. Nothing is stored for an erased person.
+         * becomes unreadable on erasure. Nothing is stored for an erased person. The applicant sees it only if it is
+         * marked as a result or is on the form of their own task. They do see variables and the case's path, so neither
+         * may depend on a confidential finding until a clerk has examined the case.
          *
          * @param subject the data subject, as in the form's {@code subject} property; {@code applicant} for the
          *     applicant

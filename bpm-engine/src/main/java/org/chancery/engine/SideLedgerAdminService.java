@@ -1,8 +1,9 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.Permission.Check.OBJECT;
+
 /**
  * Adds side ledgers for high-volume data such as readings. Each addition is a ledger record. Side ledgers are read and
  * written through {@link org.chancery.ledger.SideLedgerService}.
@@ -20,7 +21,10 @@ public interface SideLedgerAdminService {
      *     recorded
      * @throws EngineException.NoQuorum if no majority of nodes could start it now
      */
-    @Permission(value = OBJECT, roles = {ADMINISTRATOR, CITY_OPERATOR}, denial = "ledgers.administrators-only")
+    @Permission(
+            value = OBJECT,
+            roles = {ADMINISTRATOR, CITY_OPERATOR},
+            denial = "ledgers.administrators-only")
     @Command("ledgers.add")
     void add(Actor actor, String name);
 }

@@ -1,7 +1,8 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
 import static org.chancery.engine.Actor.Role.SUPERVISOR;
+import static org.chancery.engine.Permission.Check.OBJECT;
+
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,7 @@
 package org.chancery.engine;
 
 import static org.chancery.engine.Permission.Check.OBJECT;
+
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -115,8 +115,8 @@ class EngineArchitectureTest {
                             "org.operaton.bpm.model..",
                             "org.camunda.feel..",
                             "camundajar.impl.scala..",
-"camundajar.impl.fastparse..",
-"javax.xml..",
+                            "camundajar.impl.fastparse..",
+                            "javax.xml..",
                             "com.fasterxml.jackson..")
                     .or(type(AnchorVerifier.class)));
 

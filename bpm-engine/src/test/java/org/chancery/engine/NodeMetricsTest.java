@@ -6,14 +6,19 @@ import static org.chancery.engine.LicenceNodeFixture.await;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemoryLedger.Fault;
+import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.node.EngineNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +73,29 @@ class NodeMetricsTest {
             await(engine, EngineAvailability.NO_QUORUM);
             assertThat(engine.workload()).as("one deadline is over").isEqualTo(new NodeWorkload(2, 1, 0));
             assertThat(engine.replayLag()).isZero();
+        }
+    }
+
+    @Test
+    void jobIsReportedWhileItRuns() throws Exception {
+        EngineConfig config = new EngineConfig(
+                        "engine-1",
+                        DatabaseFixture.in(directory),
+                        Clock.systemUTC(),
+                        List.of(ErrandServiceFixture.bundle()),
+                        Map.of(),
+                        true)
+                .withTimers(TestTimers.FAST);
+        try (Engine engine = EngineNode.start(config, ledger, new InMemorySubjectKeyStore())) {
+            List<Duration> seen = new CopyOnWriteArrayList<>();
+            ledger.beforeCommit(entry -> seen.add(engine.longestRunningJob()));
+
+            ErrandServiceFixture.submit(engine, "PT0S");
+
+            LicenceNodeFixture.awaitCondition(
+                    "the timer runs", () -> seen.stream().anyMatch(Duration::isPositive));
+            LicenceNodeFixture.awaitCondition(
+                    "the timer has ended", () -> engine.longestRunningJob().isZero());
         }
     }
 

@@ -117,6 +117,25 @@ class ReleaseRestartTest {
     }
 
     @Test
+    void revokedApprovalThatWasRevivedInTheDatabaseDeploysNothing() throws SQLException {
+        start(FIRST);
+        String draft = releaseDriver.createDraft();
+        String id = releaseDriver.release(draft, termsWithoutMigration(inTwoDays()));
+        releaseDriver.releases().revoke(ANALYST, id, REASON);
+
+        try (Connection connection = DatabaseFixture.connect(config.database());
+                Statement statement = connection.createStatement()) {
+            statement.execute("delete from CH_RELEASE_STEP where STATE_ = 'REVOKED'");
+            statement.execute("update CH_RELEASE set STATE_ = 'APPROVED'");
+        }
+        clock.advance(Duration.ofDays(3));
+
+        assertThat(releaseDriver.executionState(releaseDriver.submit("65")).version())
+                .isEqualTo(1);
+        assertThat(releaseDriver.findRecords("release-in-force", id)).isEmpty();
+    }
+
+    @Test
     void migrationThatWasWrittenIntoTheDatabaseIsNotOrdered() throws Exception {
         start(FIRST);
         String open = releaseDriver.submit("65");

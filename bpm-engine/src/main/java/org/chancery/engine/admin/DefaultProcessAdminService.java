@@ -68,17 +68,16 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public List<Cause> causes(Actor actor) {
-        return transactions.run(
-                connection -> new IncidentRepository(connection)
-                        .findCauses().stream()
-                                .map(cause -> cause.withNote(notes.find(connection, cause.id())))
-                                .sorted(MOST_FREQUENT_FIRST)
-                                .toList());
+        return transactions.run(connection -> new IncidentRepository(connection)
+                .findCauses().stream()
+                        .map(cause -> cause.withNote(notes.find(connection, cause.id())))
+                        .sorted(MOST_FREQUENT_FIRST)
+                        .toList());
     }
 
     @Override
     public List<Incident> incidents(Actor actor, String cause, int limit) {
-        return transactions.run( connection -> {
+        return transactions.run(connection -> {
             IncidentRepository table = new IncidentRepository(connection);
             return table.cause(cause)
                     .map(found -> table.findByCause(found, Math.clamp(limit, 1, CaseService.MAX_RESULTS)))
@@ -88,7 +87,7 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public Optional<String> stackTrace(Actor actor, String incident) {
-        return transactions.run( connection -> incidents.stackTrace(connection, incident));
+        return transactions.run(connection -> incidents.stackTrace(connection, incident));
     }
 
     @Override
@@ -103,7 +102,7 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public ExecutionState executionState(Actor actor, String caseNumber) {
-        return transactions.run( connection -> {
+        return transactions.run(connection -> {
             CaseEntity file = cases.require(connection, caseNumber);
             ModificationRules rules = modifier.rules(file);
             boolean ended = file.endedAt().isPresent();
@@ -150,7 +149,7 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public List<Service> services(Actor actor) {
-        return transactions.run( connection -> new RunningCaseQuery(connection).services());
+        return transactions.run(connection -> new RunningCaseQuery(connection).services());
     }
 
     @Override
@@ -168,7 +167,8 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public List<Mapping> mappings(Actor actor, Request migration) {
-        return transactions.run( connection -> new CaseMigrator(connection, cases, files, migration).mappings(connection));
+        return transactions.run(
+                connection -> new CaseMigrator(connection, cases, files, migration).mappings(connection));
     }
 
     @Override
@@ -187,19 +187,19 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
 
     @Override
     public List<Batch> batches(Actor actor) {
-        return readBatches( table -> table.findRecent(MAX_LISTED_BATCHES)).stream()
+        return readBatches(table -> table.findRecent(MAX_LISTED_BATCHES)).stream()
                 .map(BatchRepository.StoredBatch::batch)
                 .toList();
     }
 
     @Override
     public Optional<Batch> findBatch(Actor actor, String batch) {
-        return readBatches( table -> table.findById(batch)).map(BatchRepository.StoredBatch::batch);
+        return readBatches(table -> table.findById(batch)).map(BatchRepository.StoredBatch::batch);
     }
 
     @Override
     public List<Failure> failures(Actor actor, String batch) {
-        return readBatches( table -> table.findFailures(batch)).stream()
+        return readBatches(table -> table.findFailures(batch)).stream()
                 .map(BatchRepository.FailedItem::failure)
                 .toList();
     }
@@ -217,7 +217,6 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
         OperationContext operation = OperationContext.of(actor, reason);
         operation.execute(transactions, connection -> action.accept(connection, operation));
     }
-
 
     private <T> T readBatches(Function<BatchRepository, T> query) {
         return transactions.run(connection -> query.apply(new BatchRepository(connection)));

@@ -20,8 +20,8 @@ import org.operaton.bpm.engine.TaskService;
 import org.operaton.bpm.engine.task.Task;
 
 /**
- * Decides what a user may see of a case. The applicant sees everything. Auditors, administrators, data officers and
- * process operators see all cases without personal fields; city operators see the city's cases.
+ * Decides what a user may see of a case. The applicant sees everything but internal findings. Auditors, administrators,
+ * data officers and process operators see all cases without personal fields; city operators see the city's cases.
  *
  * <p>A department sees the cases in which it has or had a task: the applicant's input, its own forms, and other
  * departments' results but not their notes. It sees personal fields only if the form of one of its open tasks shows
@@ -43,12 +43,22 @@ public final class CaseAccessPolicy {
      * @param allPersonal whether all personal fields are readable
      * @param personalFields otherwise, the readable personal fields
      * @param knownFields the other visible fields; empty if unrestricted
+     * @param hiddenFields fields that are invisible whatever the other components say
      */
-    public record Visibility(boolean allPersonal, Set<String> personalFields, Optional<Set<String>> knownFields) {
+    public record Visibility(
+            boolean allPersonal,
+            Set<String> personalFields,
+            Optional<Set<String>> knownFields,
+            Set<String> hiddenFields) {
+
+        public Visibility(boolean allPersonal, Set<String> personalFields, Optional<Set<String>> knownFields) {
+            this(allPersonal, personalFields, knownFields, Set.of());
+        }
 
         /** @param name a personal field, or an entry in a list of persons */
         public boolean canReadPersonal(String name) {
-            return allPersonal || personalFields.contains(PersonalFieldRepository.fieldKey(name));
+            String key = PersonalFieldRepository.fieldKey(name);
+            return !hiddenFields.contains(key) && (allPersonal || personalFields.contains(key));
         }
 
         public boolean canSee(FormField field) {
@@ -57,9 +67,9 @@ public final class CaseAccessPolicy {
 
         /** Returns whether the user may see the non-public value with this name. */
         public boolean canSee(String name) {
-            return knownFields
-                    .map(keys -> keys.contains(PersonalFieldRepository.fieldKey(name)))
-                    .orElse(true);
+            String key = PersonalFieldRepository.fieldKey(name);
+            return !hiddenFields.contains(key)
+                    && knownFields.map(keys -> keys.contains(key)).orElse(true);
         }
 
         /**
@@ -68,7 +78,7 @@ public final class CaseAccessPolicy {
          * @param path a variable name, {@code facts.NAME}, {@code inputs.NAME}, {@code outputs.NAME} or {@code rules}
          */
         public boolean canSeeWithheld(String path) {
-            return knownFields.isEmpty() || !path.equals("rules") && canSee(path.substring(path.indexOf('.') + 1));
+            return path.equals("rules") ? knownFields.isEmpty() : canSee(path.substring(path.indexOf('.') + 1));
         }
     }
 
@@ -85,7 +95,8 @@ public final class CaseAccessPolicy {
     public Optional<Visibility> baseVisibility(Actor actor, CaseEntity file, CaseRepository cases) {
         boolean own = actor.personId().equals(file.applicant());
         if (own || canSeeAllCases(actor) || actor.hasRole(Role.CITY_OPERATOR) && file.isExOfficio()) {
-            return Optional.of(new Visibility(own, Set.of(), Optional.empty()));
+            return Optional.of(
+                    new Visibility(own, Set.of(), Optional.empty(), own ? internalFindings(file) : Set.of()));
         }
         Set<String> groups = groups(actor, file, cases);
         return cases.hasTaskForGroups(file.rootId(), groups)
@@ -128,6 +139,19 @@ public final class CaseAccessPolicy {
                     .forEach(field -> visible.add(field.key()));
         });
         return visible;
+    }
+
+    /**
+     * Returns the personal fields that nobody enters and that are not results. They hold what the office found out about
+     * a person, and an applicant can name any person.
+     */
+    private Set<String> internalFindings(CaseEntity file) {
+        Set<String> entered = files.editableFields(file.definitionId());
+        return files.process(file.definitionId()).taskForms().values().stream()
+                .flatMap(form -> fields(file, form).stream())
+                .filter(field -> field.personal() && !field.result() && !entered.contains(field.key()))
+                .map(FormField::key)
+                .collect(Collectors.toSet());
     }
 
     private List<FormField> fields(CaseEntity file, String form) {

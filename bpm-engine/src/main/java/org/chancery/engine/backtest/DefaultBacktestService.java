@@ -83,7 +83,7 @@ public final class DefaultBacktestService implements BacktestService {
 
     @Override
     public void cancel(Actor actor, String run) {
-        BacktestJob job = requireJob( run);
+        BacktestJob job = requireJob(run);
         if (!job.startedBy.equals(actor.personId()) && !actor.hasRole(Actor.Role.ADMINISTRATOR)) {
             throw new NotPermitted("backtest.not-owner", Map.of());
         }
@@ -92,28 +92,25 @@ public final class DefaultBacktestService implements BacktestService {
 
     @Override
     public Run get(Actor actor, String run) {
-        return requireJob( run).snapshot();
+        return requireJob(run).snapshot();
     }
 
     @Override
     public Optional<Run> findLatest(Actor actor, ModelFiles files) {
-        return findRuns( files).findFirst();
+        return findRuns(files).findFirst();
     }
 
     @Override
     public Optional<Summary> findLatestSummary(Actor actor, ModelFiles files) {
-        return findRuns( files)
-                .flatMap(run -> run.result().stream())
-                .findFirst()
-                .map(Result::summary);
+        return findRuns(files).flatMap(run -> run.result().stream()).findFirst().map(Result::summary);
     }
 
     @Override
     public List<CaseResult> cases(Actor actor, String run) {
-        return requireJob( run).cases(CaseAccessPolicy.canSeeAllCases(actor));
+        return requireJob(run).cases(CaseAccessPolicy.canSeeAllCases(actor));
     }
 
-    private Stream<Run> findRuns( ModelFiles files) {
+    private Stream<Run> findRuns(ModelFiles files) {
         String hash = files.hash();
         return jobs().stream()
                 .filter(job -> job.filesHash.equals(hash))
@@ -121,7 +118,7 @@ public final class DefaultBacktestService implements BacktestService {
                 .map(BacktestJob::snapshot);
     }
 
-    private BacktestJob requireJob( String id) {
+    private BacktestJob requireJob(String id) {
         return jobs().stream()
                 .filter(job -> job.id.equals(id))
                 .findFirst()

@@ -15,6 +15,7 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.admin.ServiceSuspensionRepository;
+import org.chancery.engine.authorization.WriteRateLimiter;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.identity.ActorContext;
@@ -56,6 +57,7 @@ public final class CaseStarter {
     private final CaseNumberGenerator numbers;
     private final ShardContext shard;
     private final Clock clock;
+    private final WriteRateLimiter filings;
 
     public CaseStarter(
             TransactionRunner transactions,
@@ -65,7 +67,9 @@ public final class CaseStarter {
             SubjectKeyStore keys,
             FormInputValidator input,
             ShardContext shard,
-            Clock clock) {
+            Clock clock,
+            int filingsPerHour) {
+        this.filings = new WriteRateLimiter(clock, filingsPerHour, "case.rate-limited");
         this.transactions = transactions;
         this.models = models;
         this.deployer = deployer;
@@ -104,9 +108,15 @@ public final class CaseStarter {
         ServiceSuspensionRepository.requireNotSuspended(shard, transactions, service);
         FormSchema form = startForm(definition);
         Map<String, Object> values = input.validate(form, entered);
+        filings.acquire(actor.personId(), 1);
         try {
             return ActorContext.runAs(actor, () -> submit(actor, definition, form, values, requestKey));
         } catch (EngineException e) {
+            if (e instanceof EngineException.NoQuorum
+                    || e instanceof EngineException.NotCurrent
+                    || e instanceof EngineException.DiskFull) {
+                filings.refund(actor.personId()); // these are retried automatically
+            }
             return findConcurrentDuplicate(requestKey, entered).orElseThrow(() -> e);
         }
     }

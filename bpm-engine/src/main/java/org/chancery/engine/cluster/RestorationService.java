@@ -1,11 +1,12 @@
 package org.chancery.engine.cluster;
 
-import org.chancery.engine.Permission;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Permission.Check.NODE;
+
 import org.chancery.engine.Actor;
 import org.chancery.engine.Command;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Permission;
 import org.chancery.engine.RowRestoration;
 
 /** Records in the ledger that rows in a node's database are restored. Idempotent. */

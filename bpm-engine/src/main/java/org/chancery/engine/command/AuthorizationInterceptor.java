@@ -1,11 +1,11 @@
 package org.chancery.engine.command;
 
-import org.chancery.engine.EngineException;
-import org.chancery.engine.Permission;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.Actor;
-import java.lang.reflect.Method;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.Permission;
 
 /**
  * Enforces each method's {@link Permission}, and denies a method without one. It runs on the node that executes the
@@ -27,8 +27,9 @@ public record AuthorizationInterceptor(ServiceInvoker next) implements ServiceIn
         boolean allowed = switch (permission.value()) {
             case PUBLIC, NODE -> true;
             case TWIN -> Actor.TWIN.equals(arguments.get(actorIndex(method)));
-            case ROLES, OBJECT, SELF -> arguments.get(actorIndex(method)) instanceof Actor actor
-                    && (permission.roles().length == 0 || actor.hasAnyRole(permission.roles()));
+            case ROLES, OBJECT, SELF ->
+                arguments.get(actorIndex(method)) instanceof Actor actor
+                        && (permission.roles().length == 0 || actor.hasAnyRole(permission.roles()));
         };
         if (!allowed) {
             throw new EngineException.NotPermitted(permission.denial(), Map.of());
@@ -38,12 +39,13 @@ public record AuthorizationInterceptor(ServiceInvoker next) implements ServiceIn
     /** Returns whether the method has a permission that can be enforced as it is written. */
     static boolean isDeclared(Method method) {
         Permission permission = method.getAnnotation(Permission.class);
-        return permission != null && switch (permission.value()) {
-            case PUBLIC, NODE -> permission.roles().length == 0;
-            case TWIN -> actorIndex(method) >= 0 && permission.roles().length == 0;
-            case ROLES -> actorIndex(method) >= 0 && permission.roles().length > 0;
-            case OBJECT, SELF -> actorIndex(method) >= 0;
-        };
+        return permission != null
+                && switch (permission.value()) {
+                    case PUBLIC, NODE -> permission.roles().length == 0;
+                    case TWIN -> actorIndex(method) >= 0 && permission.roles().length == 0;
+                    case ROLES -> actorIndex(method) >= 0 && permission.roles().length > 0;
+                    case OBJECT, SELF -> actorIndex(method) >= 0;
+                };
     }
 
     private static int actorIndex(Method method) {

@@ -1,16 +1,16 @@
 package org.chancery.engine.command;
 
-import java.util.stream.Stream;
-import org.chancery.engine.Permission;
-import java.lang.reflect.Method;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.chancery.engine.EngineServices;
+import org.chancery.engine.Permission;
 
 /**
  * Presents an interceptor chain as service interfaces. Default methods run on the proxy, so each call that they make
@@ -35,7 +35,9 @@ public final class ServiceProxies implements EngineServices {
 
     private Object createProxy(Class<?> service) {
         Class<?> type = interfaces.apply(service);
-        List<Method> declared = Stream.of(service.getMethods()).filter(method -> method.isAnnotationPresent(Permission.class)).toList();
+        List<Method> declared = Stream.of(service.getMethods())
+                .filter(method -> method.isAnnotationPresent(Permission.class))
+                .toList();
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
             if (method.getDeclaringClass() == Object.class) {
                 return method.getName().equals("equals") ? proxy == arguments[0] : method.invoke(service);
@@ -49,8 +51,7 @@ public final class ServiceProxies implements EngineServices {
                         .forEach(original -> AuthorizationInterceptor.authorize(original, values));
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
-            return chain.invoke(
-                    new ServiceCall(service, method, values));
+            return chain.invoke(new ServiceCall(service, method, values));
         });
     }
 }

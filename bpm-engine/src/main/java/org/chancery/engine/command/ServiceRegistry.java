@@ -1,6 +1,5 @@
 package org.chancery.engine.command;
 
-import org.chancery.engine.Permission;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collections;
@@ -11,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.AtMostOnceService;
 import org.chancery.engine.Command;
 import org.chancery.engine.EngineServices;
+import org.chancery.engine.Permission;
 
 /** The service implementations of one shard, and the last link of its interceptor chain. Thread-safe. */
 public final class ServiceRegistry implements ServiceInvoker {
@@ -47,7 +47,10 @@ public final class ServiceRegistry implements ServiceInvoker {
         }
         for (Method method : type.getMethods()) {
             if (Modifier.isAbstract(method.getModifiers())) {
-                require(AuthorizationInterceptor.isDeclared(method), method, "needs a @Permission that fits its roles and its Actor parameter");
+                require(
+                        AuthorizationInterceptor.isDeclared(method),
+                        method,
+                        "needs a @Permission that fits its roles and its Actor parameter");
             }
         }
         require(

@@ -1,19 +1,20 @@
 package org.chancery.engine.conformance;
 
-import java.util.List;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import org.camunda.feel.syntaxtree.Exp;
-import java.util.Optional;
-import java.util.ArrayList;
+import static camundajar.impl.scala.jdk.javaapi.CollectionConverters.asJava;
+
 import camundajar.impl.fastparse.IndexedParserInput;
 import camundajar.impl.fastparse.Parsed;
 import camundajar.impl.fastparse.ParsingRun;
 import camundajar.impl.scala.Product;
 import camundajar.impl.scala.collection.Iterable;
 import java.lang.reflect.Method;
-import static camundajar.impl.scala.jdk.javaapi.CollectionConverters.asJava;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
 import org.camunda.feel.impl.parser.FeelParser$;
+import org.camunda.feel.syntaxtree.Exp;
 
 /**
  * Runs the FEEL library's grammar with a limit on the characters that it reads. It backtracks, so a short text could
@@ -62,8 +63,8 @@ public enum BoundedFeelParser {
                 return super.isReachable(index);
             }
         };
-        Parsed<Exp> parsed = Parsed.fromParsingRun(
-                camundajar.impl.fastparse.package$.MODULE$.parseInputRaw(input, this::applyGrammar, false, 0, -1, null, false));
+        Parsed<Exp> parsed = Parsed.fromParsingRun(camundajar.impl.fastparse.package$.MODULE$.parseInputRaw(
+                input, this::applyGrammar, false, 0, -1, null, false));
         return parsed.isSuccess() ? Optional.of(toTree(parsed.get().value())) : Optional.empty();
     }
 
@@ -72,7 +73,8 @@ public enum BoundedFeelParser {
         try {
             return (ParsingRun<Exp>) grammar.invoke(FeelParser$.MODULE$, run);
         } catch (ReflectiveOperationException e) {
-            boolean exhausted = e.getCause() instanceof TooComplexException || e.getCause() instanceof StackOverflowError;
+            boolean exhausted =
+                    e.getCause() instanceof TooComplexException || e.getCause() instanceof StackOverflowError;
             throw exhausted ? new TooComplexException() : new IllegalStateException(e);
         }
     }

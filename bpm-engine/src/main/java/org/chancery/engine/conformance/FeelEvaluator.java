@@ -146,10 +146,11 @@ public final class FeelEvaluator {
         return parse(text, BoundedFeelParser.UNARY_TESTS);
     }
 
-
     private static Optional<Parsed> parse(String text, BoundedFeelParser parser) {
         try {
-            return Optional.of(text).filter(SafeFeelSubset::isSafeToParse).flatMap(parser::parse)
+            return Optional.of(text)
+                    .filter(SafeFeelSubset::isSafeToParse)
+                    .flatMap(parser::parse)
                     .filter(tree -> SafeFeelSubset.isAllowed(tree.root()))
                     .map(tree -> new Parsed(new ParsedExpression(tree.root(), text), referencedNames(tree)));
         } catch (BoundedFeelParser.TooComplexException unsupported) {
@@ -158,6 +159,9 @@ public final class FeelEvaluator {
     }
 
     private static List<String> referencedNames(BoundedFeelParser.SyntaxTree tree) {
-        return tree.nodes().stream().filter(Ref.class::isInstance).map(node -> ((Ref) node).names().head()).toList();
+        return tree.nodes().stream()
+                .filter(Ref.class::isInstance)
+                .map(node -> ((Ref) node).names().head())
+                .toList();
     }
 }

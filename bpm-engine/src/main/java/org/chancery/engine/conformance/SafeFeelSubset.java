@@ -1,6 +1,5 @@
 package org.chancery.engine.conformance;
 
-import org.camunda.feel.syntaxtree.PositionalFunctionParameters;
 import camundajar.impl.scala.Product;
 import camundajar.impl.scala.collection.Iterable;
 import camundajar.impl.scala.collection.Iterator;
@@ -12,6 +11,7 @@ import org.camunda.feel.syntaxtree.ConstNumber;
 import org.camunda.feel.syntaxtree.Filter;
 import org.camunda.feel.syntaxtree.FunctionInvocation;
 import org.camunda.feel.syntaxtree.ParsedExpression;
+import org.camunda.feel.syntaxtree.PositionalFunctionParameters;
 
 /**
  * The subset of FEEL whose evaluation cost is roughly linear in its size, for any model and record. It excludes loops,
@@ -40,7 +40,6 @@ final class SafeFeelSubset {
     private static final int MAX_TREE_DEPTH = 100;
 
     private static final int MAX_SCALE = 100;
-
 
     /** FEEL syntax node classes whose results are no larger than their operands. */
     private static final Set<String> ALLOWED_NODES = Set.of(
@@ -148,7 +147,9 @@ final class SafeFeelSubset {
         String name = part.getClass().getName();
         boolean known = !name.startsWith(SYNTAX)
                 || ALLOWED_NODES.contains(name.substring(SYNTAX.length()))
-                || part instanceof FunctionInvocation call && FUNCTIONS.contains(call.function()) && !mayHaveLargeScale(call)
+                || part instanceof FunctionInvocation call
+                        && FUNCTIONS.contains(call.function())
+                        && !mayHaveLargeScale(call)
                 || part instanceof Filter filter && filter.filter() instanceof ConstNumber;
         return known
                 && depth <= MAX_TREE_DEPTH
@@ -164,9 +165,9 @@ final class SafeFeelSubset {
         return Set.of("floor", "ceiling").contains(call.function())
                 && call.params() instanceof PositionalFunctionParameters arguments
                 && arguments.params().size() > 1
-                && !(arguments.params().last() instanceof ConstNumber scale && Math.abs(scale.value().toDouble()) <= MAX_SCALE);
+                && !(arguments.params().last() instanceof ConstNumber scale
+                        && Math.abs(scale.value().toDouble()) <= MAX_SCALE);
     }
-
 
     private static boolean allAllowed(Iterator<?> parts, int depth) {
         while (parts.hasNext()) {

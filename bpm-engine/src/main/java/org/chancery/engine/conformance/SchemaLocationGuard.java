@@ -1,12 +1,12 @@
 package org.chancery.engine.conformance;
 
-import javax.xml.XMLConstants;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.regex.Pattern;
+import javax.xml.XMLConstants;
 import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLStreamReader;
 import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
 import org.operaton.bpm.model.xml.ModelParseException;
 
 /** Refuses a model that names an XML schema, because the model API would fetch it from any URL or file. */
@@ -44,6 +44,7 @@ public enum SchemaLocationGuard {
     private boolean namesSchema(XMLStreamReader element) {
         String pairs = element.getAttributeValue(XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI, "schemaLocation");
         return pairs != null && !pairs.strip().matches(Pattern.quote(bundledNamespace) + "\\s+\\S+")
-                || element.getAttributeValue(XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI, "noNamespaceSchemaLocation") != null;
+                || element.getAttributeValue(XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI, "noNamespaceSchemaLocation")
+                        != null;
     }
 }

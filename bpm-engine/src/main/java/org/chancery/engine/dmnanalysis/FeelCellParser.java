@@ -1,6 +1,5 @@
 package org.chancery.engine.dmnanalysis;
 
-import org.chancery.engine.conformance.BoundedFeelParser;
 import camundajar.impl.scala.Product;
 import camundajar.impl.scala.collection.Iterable;
 import camundajar.impl.scala.jdk.javaapi.CollectionConverters;
@@ -35,6 +34,7 @@ import org.camunda.feel.syntaxtree.InputLessThan;
 import org.camunda.feel.syntaxtree.Not;
 import org.camunda.feel.syntaxtree.Ref;
 import org.camunda.feel.syntaxtree.UnaryTestExpression;
+import org.chancery.engine.conformance.BoundedFeelParser;
 import org.chancery.engine.dmnanalysis.ParsedCell.Interval;
 import org.chancery.engine.gate.FeelTokens;
 

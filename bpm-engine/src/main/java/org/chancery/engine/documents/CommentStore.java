@@ -19,6 +19,7 @@ import org.chancery.engine.DocumentService.State;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.authorization.WriteRateLimiter;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;

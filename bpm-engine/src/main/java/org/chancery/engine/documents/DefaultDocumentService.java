@@ -12,6 +12,7 @@ import org.chancery.engine.DocumentService;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.authorization.WriteRateLimiter;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -43,9 +44,9 @@ public final class DefaultDocumentService implements DocumentService {
         this.context = new DocumentContext(transactions, rights, keys, models, config.clock());
         DocumentPolicy rules = config.documents();
         WriteRateLimiter draftLimiter =
-                new WriteRateLimiter(config.clock(), rules.quota().draftsPerHour());
+                new WriteRateLimiter(config.clock(), rules.quota().draftsPerHour(), "document.rate-limited");
         WriteRateLimiter commentLimiter =
-                new WriteRateLimiter(config.clock(), rules.quota().commentsPerHour());
+                new WriteRateLimiter(config.clock(), rules.quota().commentsPerHour(), "document.rate-limited");
         this.drafts = new TaskDraftStore(context, tasks, models.files(), draftLimiter);
         this.documents = new CaseDocumentStore(
                 context,

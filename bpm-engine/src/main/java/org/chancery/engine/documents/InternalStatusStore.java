@@ -3,6 +3,7 @@ package org.chancery.engine.documents;
 import java.sql.Connection;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DocumentService.InternalStatus;
+import org.chancery.engine.authorization.WriteRateLimiter;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.Jdbc;
 

@@ -21,6 +21,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.UserTaskService;
+import org.chancery.engine.authorization.WriteRateLimiter;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.identity.CommandIdContext;

@@ -1,11 +1,11 @@
 package org.chancery.engine.form;
 
+import com.google.re2j.Pattern;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import com.google.re2j.Pattern;
 
 /**
  * A form field that holds a value.

@@ -1,6 +1,5 @@
 package org.chancery.engine.form;
 
-import org.chancery.engine.LinearRegexCompiler;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.re2j.PatternSyntaxException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import com.google.re2j.PatternSyntaxException;
 import java.util.stream.StreamSupport;
+import org.chancery.engine.LinearRegexCompiler;
 
 /**
  * The parts of a form-js schema that the engine uses: its key and its value fields, in form order.
@@ -273,7 +273,8 @@ public record FormSchema(String id, List<FormField> fields) {
                     parseLength(validate.path("maxLength")),
                     Optional.ofNullable(validate.path("pattern").textValue())
                             .filter(pattern -> !pattern.isEmpty())
-                            .map(pattern -> LinearRegexCompiler.compile(pattern, LinearRegexCompiler.MODEL_PROGRAM_SIZE).orElseThrow(() -> new PatternSyntaxException("too complex"))),
+                            .map(pattern -> LinearRegexCompiler.compile(pattern, LinearRegexCompiler.MODEL_PROGRAM_SIZE)
+                                    .orElseThrow(() -> new PatternSyntaxException("too complex"))),
                     parseNumber(validate.path("min")),
                     parseNumber(validate.path("max")),
                     parseLength(component.path("decimalDigits")));

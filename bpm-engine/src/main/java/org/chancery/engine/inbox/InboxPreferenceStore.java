@@ -72,7 +72,6 @@ final class InboxPreferenceStore {
     }
 
     void save(Actor actor, String group, Content content) {
-        requireStaff(actor);
         if (!group.isEmpty() && !TaskAssignment.departments(actor).contains(group)) {
             throw new NotPermitted("task.filter-group", Map.of("group", group));
         }
@@ -139,7 +138,6 @@ final class InboxPreferenceStore {
     }
 
     void setOpensNext(Actor actor, boolean enabled) {
-        requireStaff(actor);
         record(actor, transition("inbox-option-set"), connection -> {
             if (enabled != opensNext(connection, actor)) {
                 Jdbc.update(
@@ -156,10 +154,6 @@ final class InboxPreferenceStore {
     private static boolean opensNext(Connection connection, Actor actor) {
         return Jdbc.strings(connection, "select OPTION_ from CH_INBOX_OPTION where PERSON_ID_ = ?", actor.personId())
                 .contains("opens-next");
-    }
-
-    private static void requireStaff(Actor actor) {
-        actor.requireRole("task.inbox-staff", Role.CLERK, Role.SUPERVISOR);
     }
 
     private static boolean canRemove(Actor actor, StoredFilter stored) {

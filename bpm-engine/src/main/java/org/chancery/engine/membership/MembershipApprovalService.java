@@ -1,14 +1,15 @@
 package org.chancery.engine.membership;
 
-import org.chancery.engine.Permission;
-import static org.chancery.engine.Permission.Check.OBJECT;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Permission.Check.NODE;
+import static org.chancery.engine.Permission.Check.OBJECT;
+
 import java.util.List;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ClusterNodeService.ChangeRequest;
 import org.chancery.engine.ClusterNodeService.Version;
 import org.chancery.engine.Command;
+import org.chancery.engine.Permission;
 import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.SignedApproval;
 

@@ -1,28 +1,29 @@
 package org.chancery.engine.model;
 
-import java.util.List;
-import java.util.function.Function;
-import org.camunda.feel.syntaxtree.Exp;
-import org.camunda.feel.valuemapper.ValueMapper;
 import static camundajar.impl.scala.jdk.javaapi.CollectionConverters.asJava;
 import static camundajar.impl.scala.jdk.javaapi.CollectionConverters.asScala;
-import org.camunda.feel.syntaxtree.Val;
-import org.camunda.feel.syntaxtree.ValNumber;
-import org.camunda.feel.syntaxtree.ValList;
-import org.camunda.feel.syntaxtree.ValError;
-import org.camunda.feel.syntaxtree.ValFatalError;
-import org.camunda.feel.syntaxtree.For;
-import org.camunda.feel.syntaxtree.SomeItem;
-import org.camunda.feel.syntaxtree.EveryItem;
-import org.camunda.feel.syntaxtree.IterationContext;
-import org.camunda.feel.impl.interpreter.FeelInterpreter;
-import org.camunda.feel.impl.interpreter.EvalContext;
-import org.camunda.feel.impl.interpreter.EvaluationFailureCollector;
+
+import camundajar.impl.scala.Option;
+import camundajar.impl.scala.Tuple2;
+import camundajar.impl.scala.collection.Iterable;
+import java.util.List;
+import java.util.function.Function;
 import org.camunda.feel.api.EvaluationFailureType;
 import org.camunda.feel.context.VariableProvider;
-import camundajar.impl.scala.Tuple2;
-import camundajar.impl.scala.Option;
-import camundajar.impl.scala.collection.Iterable;
+import org.camunda.feel.impl.interpreter.EvalContext;
+import org.camunda.feel.impl.interpreter.EvaluationFailureCollector;
+import org.camunda.feel.impl.interpreter.FeelInterpreter;
+import org.camunda.feel.syntaxtree.EveryItem;
+import org.camunda.feel.syntaxtree.Exp;
+import org.camunda.feel.syntaxtree.For;
+import org.camunda.feel.syntaxtree.IterationContext;
+import org.camunda.feel.syntaxtree.SomeItem;
+import org.camunda.feel.syntaxtree.Val;
+import org.camunda.feel.syntaxtree.ValError;
+import org.camunda.feel.syntaxtree.ValFatalError;
+import org.camunda.feel.syntaxtree.ValList;
+import org.camunda.feel.syntaxtree.ValNumber;
+import org.camunda.feel.valuemapper.ValueMapper;
 import org.operaton.bpm.engine.ScriptEvaluationException;
 
 /** The library's interpreter for one evaluation, which charges every step to a {@link FeelBudget}. */
@@ -53,7 +54,8 @@ final class BoundedFeelInterpreter extends FeelInterpreter {
         EvaluationFailureCollector assertions = new EvaluationFailureCollector() {
             @Override
             public void addFailure(EvaluationFailureType type, String message) {
-                if (type == EvaluationFailureType.ASSERT_FAILURE$.MODULE$ && failures().isEmpty()) {
+                if (type == EvaluationFailureType.ASSERT_FAILURE$.MODULE$
+                        && failures().isEmpty()) {
                     super.addFailure(type, message);
                 }
             }
@@ -75,9 +77,14 @@ final class BoundedFeelInterpreter extends FeelInterpreter {
             case For loop -> countCombinations(asJava(loop.iterators()), context);
             case SomeItem loop -> countCombinations(asJava(loop.iterators()), context);
             case EveryItem loop -> countCombinations(asJava(loop.iterators()), context);
-            case IterationContext range when eval(range.start(), context) instanceof ValNumber first
+            case IterationContext range
+            when eval(range.start(), context) instanceof ValNumber first
                     && eval(range.end(), context) instanceof ValNumber last ->
-                last.value().bigDecimal().subtract(first.value().bigDecimal()).abs().doubleValue();
+                last.value()
+                        .bigDecimal()
+                        .subtract(first.value().bigDecimal())
+                        .abs()
+                        .doubleValue();
             default -> 0;
         };
         budget.require(iterations <= FeelBudget.MAX_ITEMS);
@@ -87,7 +94,9 @@ final class BoundedFeelInterpreter extends FeelInterpreter {
     private double countCombinations(List<Tuple2<String, Exp>> iterators, EvalContext context) {
         double combinations = 1;
         for (Tuple2<String, Exp> iterator : iterators) {
-            combinations *= eval(iterator._2(), context) instanceof ValList list ? Math.max(1, list.items().size()) : 1;
+            combinations *= eval(iterator._2(), context) instanceof ValList list
+                    ? Math.max(1, list.items().size())
+                    : 1;
         }
         return combinations;
     }

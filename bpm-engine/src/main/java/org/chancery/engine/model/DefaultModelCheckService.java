@@ -25,8 +25,7 @@ public final class DefaultModelCheckService implements ModelCheckService {
     /** Rules that block a release from the workbench. They do not apply to direct deployments. */
     private final List<ModelRule> releaseRules;
 
-    public DefaultModelCheckService(
-            TransactionRunner transactions, ModelRuleChecker checker, EngineConfig config) {
+    public DefaultModelCheckService(TransactionRunner transactions, ModelRuleChecker checker, EngineConfig config) {
         this.transactions = transactions;
         this.checker = checker;
         // Without a calendar there are no legal clocks, so the public service rules do not apply.

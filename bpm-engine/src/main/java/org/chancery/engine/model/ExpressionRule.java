@@ -1,12 +1,12 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.conformance.BoundedFeelParser;
 import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.conformance.BoundedFeelParser;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -58,11 +58,12 @@ final class ExpressionRule implements ModelRule {
         if (parent.equals("textAnnotation") || parent.equals("annotationEntry")) {
             return Stream.empty();
         }
-        BoundedFeelParser parser = parent.equals("inputEntry") ? BoundedFeelParser.UNARY_TESTS : BoundedFeelParser.EXPRESSION;
+        BoundedFeelParser parser =
+                parent.equals("inputEntry") ? BoundedFeelParser.UNARY_TESTS : BoundedFeelParser.EXPRESSION;
         try {
             return Stream.concat(
-                FeelValidator.isTooLong(text) ? tooLong(file, element) : Stream.empty(),
-                toFinding(file, element, FeelValidator.findForbidden(text, parser), "model.feel"));
+                    FeelValidator.isTooLong(text) ? tooLong(file, element) : Stream.empty(),
+                    toFinding(file, element, FeelValidator.findForbidden(text, parser), "model.feel"));
         } catch (BoundedFeelParser.TooComplexException e) {
             return tooLong(file, element);
         }

@@ -1,16 +1,18 @@
 package org.chancery.engine.model;
 
-import java.util.Map;
-import org.chancery.engine.EngineException;
-import java.time.Duration;
-import org.camunda.feel.valuemapper.ValueMapper;
 import static camundajar.impl.scala.jdk.javaapi.CollectionConverters.asJava;
+
+import java.time.Duration;
+import java.util.Map;
+import org.camunda.feel.context.Context;
+import org.camunda.feel.impl.interpreter.EvalContext;
 import org.camunda.feel.syntaxtree.Val;
-import org.camunda.feel.syntaxtree.ValString;
-import org.camunda.feel.syntaxtree.ValNumber;
-import org.camunda.feel.syntaxtree.ValList;
 import org.camunda.feel.syntaxtree.ValContext;
-import org.camunda.feel.impl.interpreter.ObjectContext;
+import org.camunda.feel.syntaxtree.ValList;
+import org.camunda.feel.syntaxtree.ValNumber;
+import org.camunda.feel.syntaxtree.ValString;
+import org.camunda.feel.valuemapper.ValueMapper;
+import org.chancery.engine.EngineException;
 
 /**
  * The time and memory that one FEEL evaluation may use (I10). Both are counted in units of about one character, so the
@@ -76,13 +78,20 @@ final class FeelBudget {
                 require(text.value().length() <= MAX_TEXT_LENGTH);
                 spend(text.value().length());
             }
-            case ValNumber number -> require(number.value().precision() + Math.abs((long) number.value().scale()) <= MAX_DIGITS);
+            case ValNumber number ->
+                require(number.value().precision()
+                                + Math.abs((long) number.value().scale())
+                        <= MAX_DIGITS);
             case ValList list -> asJava(list.items()).forEach(item -> charge(item, limit));
-            case ValContext object when object.context() instanceof ObjectContext -> throw forbidden("Java");
-            case ValContext entries -> asJava(entries.context().variableProvider().getVariables()).forEach((key, entry) -> {
-                spend(key.length());
-                charge(ValueMapper.defaultValueMapper().toVal(entry), limit);
-            });
+            case ValContext object
+            when !(object.context() instanceof EvalContext
+                    || object.context() instanceof Context.StaticContext
+                    || object.context() instanceof Context.EmptyContext$) -> throw forbidden("Java");
+            case ValContext entries ->
+                asJava(entries.context().variableProvider().getVariables()).forEach((key, entry) -> {
+                    spend(key.length());
+                    charge(ValueMapper.defaultValueMapper().toVal(entry), limit);
+                });
             default -> {}
         }
     }

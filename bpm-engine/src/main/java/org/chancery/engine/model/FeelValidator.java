@@ -1,18 +1,19 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.conformance.BoundedFeelParser;
-import java.util.Set;
-import org.camunda.feel.syntaxtree.Ref;
-import org.camunda.feel.syntaxtree.Exp;
-import org.camunda.feel.syntaxtree.ConstString;
-import java.util.Optional;
-import java.util.HashSet;
-import org.camunda.feel.syntaxtree.FunctionInvocation;
 import static camundajar.impl.scala.jdk.javaapi.CollectionConverters.asJava;
-import org.camunda.feel.syntaxtree.JavaFunctionInvocation;
+
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
 import org.camunda.feel.syntaxtree.ConstContext;
+import org.camunda.feel.syntaxtree.ConstString;
+import org.camunda.feel.syntaxtree.Exp;
+import org.camunda.feel.syntaxtree.FunctionInvocation;
+import org.camunda.feel.syntaxtree.JavaFunctionInvocation;
 import org.camunda.feel.syntaxtree.PositionalFunctionParameters;
 import org.camunda.feel.syntaxtree.QualifiedFunctionInvocation;
+import org.camunda.feel.syntaxtree.Ref;
+import org.chancery.engine.conformance.BoundedFeelParser;
 import org.chancery.engine.conformance.BoundedFeelParser.SyntaxTree;
 
 /**
@@ -22,7 +23,8 @@ import org.chancery.engine.conformance.BoundedFeelParser.SyntaxTree;
 final class FeelValidator {
 
     private static final Set<String> NON_DETERMINISTIC = Set.of("now", "today", "uuid", "random number");
-    private static final Set<String> ENGINE_OBJECTS = Set.of("execution", "caseExecution", "externalTask", "task", "connector");
+    private static final Set<String> ENGINE_OBJECTS =
+            Set.of("execution", "caseExecution", "externalTask", "task", "connector");
 
     private FeelValidator() {}
 
@@ -49,25 +51,33 @@ final class FeelValidator {
                 asJava(context.entries()).forEach(entry -> defined.add(entry._1()));
             }
         }
-        return tree.nodes().stream().flatMap(node -> findForbidden(node, defined).stream()).findFirst();
+        return tree.nodes().stream()
+                .flatMap(node -> findForbidden(node, defined).stream())
+                .findFirst();
     }
 
     private static Optional<String> findForbidden(Exp node, Set<String> defined) {
         return switch (node) {
             case JavaFunctionInvocation java -> Optional.of("external");
-            case Ref ref when ref.names().size() > 1 -> Optional.of(ref.names().head()).filter(ENGINE_OBJECTS::contains);
-            case QualifiedFunctionInvocation call when !defined.contains(call.function()) -> Optional.of(call.function() + "()");
-            case FunctionInvocation call when !isAvailable(call.function(), defined) -> Optional.of(call.function() + "()");
-            case FunctionInvocation call when BoundedFeelFunctions.REGEX.contains(call.function())
+            case Ref ref
+            when ref.names().size() > 1 -> Optional.of(ref.names().head()).filter(ENGINE_OBJECTS::contains);
+            case QualifiedFunctionInvocation call
+            when !defined.contains(call.function()) -> Optional.of(call.function() + "()");
+            case FunctionInvocation call
+            when !isAvailable(call.function(), defined) -> Optional.of(call.function() + "()");
+            case FunctionInvocation call
+            when BoundedFeelFunctions.REGEX.contains(call.function())
                     && call.params() instanceof PositionalFunctionParameters arguments
                     && arguments.params().size() > 1
                     && arguments.params().apply(1) instanceof ConstString pattern ->
-                Optional.of(pattern.value()).filter(text -> BoundedFeelFunctions.compile(text, "").isEmpty());
+                Optional.of(pattern.value())
+                        .filter(text -> BoundedFeelFunctions.compile(text, "").isEmpty());
             default -> Optional.empty();
         };
     }
 
     private static boolean isAvailable(String function, Set<String> defined) {
-        return !NON_DETERMINISTIC.contains(function) && (defined.contains(function) || BoundedFeelFunctions.exists(function));
+        return !NON_DETERMINISTIC.contains(function)
+                && (defined.contains(function) || BoundedFeelFunctions.exists(function));
     }
 }

@@ -1,7 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.conformance.SchemaLocationGuard;
-import org.operaton.bpm.model.xml.ModelParseException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,8 +12,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ModelCheckService;
+import org.chancery.engine.conformance.SchemaLocationGuard;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
+import org.operaton.bpm.model.xml.ModelParseException;
 
 /**
  * Applies the rules that a deployment must pass before the engine parses it. Reports all findings at once, in file name

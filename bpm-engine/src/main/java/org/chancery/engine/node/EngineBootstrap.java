@@ -1,8 +1,5 @@
 package org.chancery.engine.node;
 
-import org.chancery.engine.model.BoundedFeelEngine;
-import org.operaton.bpm.dmn.engine.impl.DefaultDmnEngineConfiguration;
-import org.chancery.engine.command.AuthorizationInterceptor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +40,7 @@ import org.chancery.engine.cases.DefaultCaseService;
 import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.cases.ServiceTaskDelegate;
 import org.chancery.engine.cluster.RestorationService;
+import org.chancery.engine.command.AuthorizationInterceptor;
 import org.chancery.engine.command.ServiceInvoker;
 import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.conformance.CaseConformance;
@@ -63,6 +61,7 @@ import org.chancery.engine.membership.SchemaUpgrader;
 import org.chancery.engine.membership.StandaloneClusterNodeService;
 import org.chancery.engine.message.CrossShardMessageRelay;
 import org.chancery.engine.message.SendMessageDelegate;
+import org.chancery.engine.model.BoundedFeelEngine;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.DeploymentGuard;
 import org.chancery.engine.model.DeploymentResourceCache;
@@ -103,6 +102,7 @@ import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
+import org.operaton.bpm.dmn.engine.impl.DefaultDmnEngineConfiguration;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
@@ -260,7 +260,15 @@ public final class EngineBootstrap {
         FormInputValidator input = new FormInputValidator(config.checks());
         CaseAccessPolicy rights = new CaseAccessPolicy(engine.getTaskService(), models.files());
         CaseStarter starter = new CaseStarter(
-                transactions, models, deployer, engine.getRuntimeService(), keys, input, shard, config.clock());
+                transactions,
+                models,
+                deployer,
+                engine.getRuntimeService(),
+                keys,
+                input,
+                shard,
+                config.clock(),
+                config.filingsPerHour());
         DefaultCaseService cases =
                 new DefaultCaseService(transactions, starter, rights, engine, models, keys, ledger, decryptor);
         DefaultUserTaskService tasks = new DefaultUserTaskService(transactions, engine, models, keys, input);

@@ -375,7 +375,6 @@ public final class EngineNode implements Engine {
         return jobs.longestRunningJob();
     }
 
-
     @Override
     public NodeWorkload workload() {
         return WorkloadQuery.count(clock.instant(), database);

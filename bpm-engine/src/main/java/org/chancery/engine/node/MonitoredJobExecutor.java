@@ -1,9 +1,9 @@
 package org.chancery.engine.node;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
 import org.operaton.bpm.engine.impl.ProcessEngineImpl;
 import org.operaton.bpm.engine.impl.jobexecutor.DefaultJobExecutor;
 
@@ -26,6 +26,9 @@ final class MonitoredJobExecutor extends DefaultJobExecutor {
     }
 
     Duration longestRunningJob() {
-        return Duration.ofNanos(busySince.values().stream().mapToLong(since -> System.nanoTime() - since).max().orElse(0));
+        return Duration.ofNanos(busySince.values().stream()
+                .mapToLong(since -> System.nanoTime() - since)
+                .max()
+                .orElse(0));
     }
 }

@@ -165,9 +165,11 @@ public final class ShardedEngine implements Engine {
 
     @Override
     public Duration longestRunningJob() {
-        return shards.engines().stream().map(Engine::longestRunningJob).max(Duration::compareTo).orElse(Duration.ZERO);
+        return shards.engines().stream()
+                .map(Engine::longestRunningJob)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
     }
-
 
     @Override
     public NodeWorkload workload() {

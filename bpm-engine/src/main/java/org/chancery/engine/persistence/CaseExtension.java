@@ -32,7 +32,7 @@ public interface CaseExtension extends EngineModule {
 
     /**
      * Returns an error code if the user must not open the case or its tasks, although their groups allow it. Not called
-     * for the applicant, for roles that see all cases, or for the case list.
+     * for the applicant or for roles that see all cases. Called for every row of a case list, so it must be cheap.
      */
     default Optional<String> vetoAccess(Connection connection, CaseEntity subject, Actor user) {
         return Optional.empty();

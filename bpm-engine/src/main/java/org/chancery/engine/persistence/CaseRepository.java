@@ -20,6 +20,8 @@ import org.chancery.engine.CaseService;
  */
 public record CaseRepository(Connection connection) {
 
+    private static final int MAX_SCANNED_AT_ONCE = 5_000;
+
     private static final int MAX_JURISDICTION_LENGTH = 64;
 
     public void insert(CaseEntity caseEntity) {
@@ -128,7 +130,27 @@ public record CaseRepository(Connection connection) {
                 conditions.append(" or " + CaseHistoryService.handledWithin(scope, values));
             }
         }
-        return page("(c.APPLICANT_ = ?" + conditions + ")", values, query, offset, limit);
+        // Vetoes are not SQL, so the offset counts the cases that remain after them.
+        int skipped = Math.max(offset, 0);
+        int wanted = Math.clamp(limit, 0, CaseService.MAX_RESULTS);
+        int size = (int) Math.min((long) skipped + wanted, MAX_SCANNED_AT_ONCE);
+        List<CaseEntity> found = new ArrayList<>();
+        int visible = 0;
+        for (int from = 0; found.size() < wanted; from += size) {
+            List<CaseEntity> page =
+                    page("(c.APPLICANT_ = ?" + conditions + ")", new ArrayList<>(values), query, from, size);
+            for (CaseEntity candidate : page) {
+                boolean allowed = candidate.applicant().equals(actor.personId())
+                        || findAccessVeto(candidate, actor).isEmpty();
+                if (allowed && ++visible > skipped && found.size() < wanted) {
+                    found.add(candidate);
+                }
+            }
+            if (page.size() < size) {
+                break;
+            }
+        }
+        return found;
     }
 
     /** Returns all cases of an applicant, in no particular order. */
@@ -150,7 +172,8 @@ public record CaseRepository(Connection connection) {
 
     /** Returns a page of all cases, newest first; see {@link #findVisibleTo}. */
     public List<CaseEntity> findAll(String query, int offset, int limit) {
-        return page("1 = 1", new ArrayList<>(), query, offset, limit);
+        return page(
+                "1 = 1", new ArrayList<>(), query, Math.max(offset, 0), Math.clamp(limit, 0, CaseService.MAX_RESULTS));
     }
 
     /** Returns whether one of the groups has or had a task in the case. */
@@ -172,7 +195,7 @@ public record CaseRepository(Connection connection) {
             String pattern = "%" + query.strip().toLowerCase(Locale.ROOT).replaceAll("([!%_])", "!$1") + "%";
             values.addAll(List.of(pattern, pattern));
         }
-        values.addAll(List.of(Math.max(offset, 0), Math.clamp(limit, 0, CaseService.MAX_RESULTS)));
+        values.addAll(List.of(offset, limit));
         return Jdbc.query(
                 connection,
                 "select c.* from CH_CASE c where " + condition + filter

@@ -34,6 +34,7 @@ import org.chancery.engine.ScenarioService;
 import org.chancery.engine.admin.TransitionalRule;
 import org.chancery.engine.draft.DraftRepository;
 import org.chancery.engine.draft.DraftRevisionRepository;
+import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.release.ReleaseRepository.StoredRelease;
 
 /** Implements the release service. */
@@ -94,7 +95,7 @@ public final class DefaultReleaseService implements ReleaseService {
     /** Validates the files again, because the leader's rules are the ones that apply at deployment. */
     private ModelFiles requireValidFiles(Actor actor, ModelRevisionRef.DraftRevision revision) {
         ModelFiles files =
-                deployer.read( repository -> new DraftRevisionRepository(repository.connection()).files(revision));
+                deployer.read(repository -> new DraftRevisionRepository(repository.connection()).files(revision));
         int errors = checks.check(actor, files).errors().size();
         if (errors > 0) {
             throw new EngineException.NotPermitted("release.errors", Map.of("count", errors));
@@ -107,7 +108,7 @@ public final class DefaultReleaseService implements ReleaseService {
         requireNone(approvalBlocker(actor, id));
         requireValidFiles(
                 actor,
-                deployer.read( repository -> repository.get(id))
+                deployer.read(repository -> repository.get(id))
                         .release()
                         .evidence()
                         .revision());
@@ -149,15 +150,29 @@ public final class DefaultReleaseService implements ReleaseService {
 
     @Override
     public void revoke(Actor actor, String id, String reason) {
-        update(actor, id, State.APPROVED, (tx, stored) -> {
-            requireNone(blockUnless(stored.due().orElseThrow().isAfter(tx.now()), "release.date-reached"));
-            tx.recordStep(stored.release(), State.REVOKED, reasonValidator.apply(reason));
-            tx.setDraftState(stored.release(), DraftService.State.OPEN);
-        });
+        String validReason = reasonValidator.apply(reason);
+        // The record does not carry the command's id, so a retry after a lost response is recognised here.
+        boolean repeated = deployer.read(repository -> repository.get(id))
+                .release()
+                .step(State.REVOKED)
+                .filter(step ->
+                        step.by().equals(actor.personId()) && step.reason().equals(validReason))
+                .isPresent();
+        if (repeated) {
+            return;
+        }
+        CommandIdContext.runWith(
+                ReleaseTransitions.revocationId(id),
+                () -> update(actor, id, State.APPROVED, (tx, stored) -> {
+                    requireNone(blockUnless(!ReleaseTransitions.isRevoked(tx.ledger(), id), "release.not-in-ledger"));
+                    requireNone(blockUnless(stored.due().orElseThrow().isAfter(tx.now()), "release.date-reached"));
+                    tx.recordStep(stored.release(), State.REVOKED, validReason);
+                    tx.setDraftState(stored.release(), DraftService.State.OPEN);
+                }));
     }
 
-    private void update(Actor actor, String id, State from, BiConsumer<ReleaseTransaction, StoredRelease> change) {
-        deployer.execute(actor, tx -> {
+    private String update(Actor actor, String id, State from, BiConsumer<ReleaseTransaction, StoredRelease> change) {
+        return deployer.execute(actor, tx -> {
             StoredRelease stored = tx.repository().get(id);
             requireNone(ReleasePreconditions.checkState(stored.release(), from));
             change.accept(tx, stored);
@@ -166,39 +181,38 @@ public final class DefaultReleaseService implements ReleaseService {
 
     @Override
     public List<Blocker> proposalBlockers(Actor actor, Evidence evidence) {
-        return deployer.read( repository -> preconditions.checkProposal(repository, evidence, scenarios));
+        return deployer.read(repository -> preconditions.checkProposal(repository, evidence, scenarios));
     }
 
     @Override
     public Optional<Blocker> approvalBlocker(Actor actor, String id) {
-        return deployer.read(
-                repository -> blockUnless(APPROVAL.roles().stream().anyMatch(actor::hasRole), APPROVAL.roleCode())
-                        .or(() -> preconditions.checkApproval(
-                                repository, actor, repository.get(id).release(), deployer.now())));
+        return deployer.read(repository -> blockUnless(
+                        APPROVAL.roles().stream().anyMatch(actor::hasRole), APPROVAL.roleCode())
+                .or(() -> preconditions.checkApproval(
+                        repository, actor, repository.get(id).release(), deployer.now())));
     }
 
     @Override
     public List<Mapping> mappings(Actor actor, ModelRevisionRef.DraftRevision revision, Map<String, String> renamed) {
-        return deployer.read( repository -> preconditions.mappings(repository.connection(), revision, renamed));
+        return deployer.read(repository -> preconditions.mappings(repository.connection(), revision, renamed));
     }
 
     @Override
     public List<Release> listByDraft(Actor actor, String draft) {
-        return deployer.read( repository -> repository.findByDraft(draft)).reversed().stream()
+        return deployer.read(repository -> repository.findByDraft(draft)).reversed().stream()
                 .map(StoredRelease::release)
                 .toList();
     }
 
     @Override
     public List<Release> pending(Actor actor) {
-        return deployer.read(
-                repository -> Stream.of(State.FAILED, State.PROPOSED, State.APPROVED)
-                        .flatMap(state -> repository.findByState(state).stream())
-                        .map(StoredRelease::release)
-                        .filter(release -> release.state() != State.FAILED || isUnresolved(repository, release))
-                        .sorted(Comparator.comparing(
-                                release -> release.steps().getFirst().at()))
-                        .toList());
+        return deployer.read(repository -> Stream.of(State.FAILED, State.PROPOSED, State.APPROVED)
+                .flatMap(state -> repository.findByState(state).stream())
+                .map(StoredRelease::release)
+                .filter(release -> release.state() != State.FAILED || isUnresolved(repository, release))
+                .sorted(Comparator.comparing(
+                        release -> release.steps().getFirst().at()))
+                .toList());
     }
 
     private static boolean isUnresolved(ReleaseRepository repository, Release failed) {
@@ -225,7 +239,7 @@ public final class DefaultReleaseService implements ReleaseService {
 
     @Override
     public List<BundledService> skippedBundles(Actor actor) {
-        return deployer.read( bundled::skipped);
+        return deployer.read(bundled::skipped);
     }
 
     @Override

@@ -3,10 +3,12 @@ package org.chancery.engine.release;
 import static org.chancery.engine.json.JsonCodec.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.BacktestService;
@@ -73,17 +75,28 @@ final class ReleaseTransitions {
         return Map.of("files", files, "effective", due.toString());
     }
 
+    /** Derives the id of a revocation's record from the release, so that it is found without trusting any row. */
+    static UUID revocationId(String release) {
+        return UUID.nameUUIDFromBytes(("release-revoked/" + release).getBytes(StandardCharsets.UTF_8));
+    }
+
+    static boolean isRevoked(Ledger ledger, String release) {
+        return ledger.find(revocationId(release)).isPresent();
+    }
+
     /** Returns whether the ledger, not just a row, shows that these files were approved for this time. */
     static boolean isApproved(Ledger ledger, Release release, ModelFiles files, Instant due) {
-        return findTransitions(ledger, release, State.APPROVED)
-                .anyMatch(members -> members.text("files").equals(files.hash())
-                        && members.text("effective").equals(due.toString()));
+        return !isRevoked(ledger, release.id())
+                && findTransitions(ledger, release, State.APPROVED)
+                        .anyMatch(members -> members.text("files").equals(files.hash())
+                                && members.text("effective").equals(due.toString()));
     }
 
     /** Returns whether the ledger shows that a migration was approved for this time and mapping. */
     static boolean isMigrationApproved(Ledger ledger, Release release, Instant migration) {
         JsonNode renamed = JSON.valueToTree(release.terms().renamed());
-        return findTransitions(ledger, release, State.APPROVED)
+        return !isRevoked(ledger, release.id())
+                && findTransitions(ledger, release, State.APPROVED)
                         .anyMatch(members -> members.text("migration").equals(migration.toString()))
                 && findTransitions(ledger, release, State.PROPOSED)
                         .map(proposal -> proposal.members().path("renamed"))

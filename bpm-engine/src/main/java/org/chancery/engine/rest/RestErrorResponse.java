@@ -41,6 +41,12 @@ record RestErrorResponse(int status, Optional<Integer> retryAfter, Map<String, O
             case EngineException.DiskFull e -> new RestErrorResponse(507, Optional.of(10), body);
             case EngineException.Diverged e -> new RestErrorResponse(503, Optional.empty(), body);
             case EngineException.UnknownOutcome e -> new RestErrorResponse(504, Optional.empty(), body);
+            case EngineException.NotPermitted e
+            when e.code().equals("case.rate-limited") ->
+                new RestErrorResponse(
+                        429,
+                        Optional.of(Integer.valueOf(e.details().get("seconds").toString())),
+                        body);
             case EngineException.NotPermitted e -> new RestErrorResponse(403, Optional.empty(), body);
             case EngineException.AlreadyDone e -> new RestErrorResponse(409, Optional.empty(), body);
             case EngineException.NotFound e -> new RestErrorResponse(404, Optional.empty(), body);

@@ -115,15 +115,15 @@ public final class DefaultScenarioService implements ScenarioService {
 
     @Override
     public Playback play(Actor actor, ModelFiles files, String text) {
-        return runInteractive( files, text, Optional.empty(), "en");
+        return runInteractive(files, text, Optional.empty(), "en");
     }
 
     @Override
     public Playback record(Actor actor, ModelFiles files, String text, Move action, String languageTag) {
-        return runInteractive( files, text, Optional.of(action), languageTag);
+        return runInteractive(files, text, Optional.of(action), languageTag);
     }
 
-    private Playback runInteractive( ModelFiles files, String text, Optional<Move> action, String languageTag) {
+    private Playback runInteractive(ModelFiles files, String text, Optional<Move> action, String languageTag) {
         SandboxScenarioRun.TestSubject subject = testSubject(files);
         return inSandbox(
                 otherDeployments(subject),

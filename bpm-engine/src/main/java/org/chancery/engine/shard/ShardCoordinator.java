@@ -1,11 +1,12 @@
 package org.chancery.engine.shard;
 
-import org.chancery.engine.Permission;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Permission.Check.NODE;
+
 import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Command;
+import org.chancery.engine.Permission;
 
 /** The decisions that the main shard makes for all shards. All calls are idempotent. */
 public interface ShardCoordinator {

@@ -152,11 +152,17 @@ public final class DefaultUserTaskService implements UserTaskService {
     public void release(Actor actor, String taskId) {
         execute(actor, taskId, connection -> {
             TaskEntity task = requireOpenTask(connection, taskId, actor);
-            TaskAssignment assignment = UserTaskGuard.assignmentOf(task);
+            UserTaskPermissions permissions = UserTaskPermissions.of(task, actor);
+            if (!permissions.isAssignee() && !permissions.canReassign()) {
+                permissions.requireWorkScope();
+            }
+            TaskAssignment assignment = permissions.assignment();
             if (assignment.groups().isEmpty() && assignment.persons().isEmpty()) {
                 throw new EngineException.NotPermitted("task.personal", Map.of());
             }
-            engine.getTaskService().setAssignee(task.getId(), null);
+            if (task.getAssignee() != null) {
+                engine.getTaskService().setAssignee(task.getId(), null);
+            }
         });
     }
 

@@ -27,8 +27,7 @@ public final class WorkbenchModule implements ServiceExtension {
 
     @Override
     public void register(ModuleContext c) {
-        ModelCheckService checks = new DefaultModelCheckService(
-                c.transactions(), c.modelChecker(), c.config());
+        ModelCheckService checks = new DefaultModelCheckService(c.transactions(), c.modelChecker(), c.config());
         ScenarioService scenarios = new DefaultScenarioService(
                 c.config(), c.engine().getRepositoryService(), c.models(), SandboxEngineBootstrap::new);
         ServiceRegistry services = c.services();

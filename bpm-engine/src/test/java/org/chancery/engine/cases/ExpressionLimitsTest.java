@@ -1,36 +1,37 @@
 package org.chancery.engine.cases;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import org.chancery.engine.conformance.ProcessModelParser;
-import org.chancery.engine.conformance.FeelEvaluator;
-import org.camunda.feel.api.FeelEngineBuilder;
-import org.chancery.engine.conformance.EvaluationFacts;
-import org.chancery.engine.conformance.DmnDecision;
-import org.chancery.engine.conformance.ModelExpression;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.api.BeforeAll;
-import org.chancery.engine.EngineException;
-import java.util.List;
-import java.util.Arrays;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Timeout;
-import java.util.stream.Stream;
-import java.net.InetSocketAddress;
-import java.net.InetAddress;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
+
 import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.camunda.feel.api.FeelEngineBuilder;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.conformance.DmnDecision;
+import org.chancery.engine.conformance.EvaluationFacts;
+import org.chancery.engine.conformance.FeelEvaluator;
+import org.chancery.engine.conformance.ModelExpression;
+import org.chancery.engine.conformance.ProcessModelParser;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.operaton.bpm.engine.runtime.Incident;
 import org.operaton.bpm.engine.variable.Variables;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** Tests that no model can exhaust the engine (I10), call Java or make it open a connection. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -75,7 +76,9 @@ class ExpressionLimitsTest {
     /** Bypasses the checks at deployment. */
     private static Object evaluate(String feel) {
         var variables = Variables.putValue("text", "a".repeat(4_000)).putValue("object", new StringBuilder("x"));
-        return fixture.configuration.getDmnEngineConfiguration().getFeelEngine()
+        return fixture.configuration
+                .getDmnEngineConfiguration()
+                .getFeelEngine()
                 .evaluateSimpleExpression(feel, variables.asVariableContext());
     }
 
@@ -93,23 +96,29 @@ class ExpressionLimitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "matches(\"FooBar\", \"^foo bar$\", \"ix\")",
-        "matches(pattern: \"^[\\u4e00-\\u9fa5]+$\", input: \"天山\")",
-        "matches(null, \"a\")",
-        "replace(\"0123456789\", \"(\\d{3})(\\d{3})(\\d{4})\", \"($1) $2-$3\")",
-        "replace(\"abc\", \"x*\", \"-\")",
-        "split(\";a;b;;\", \";\")",
-        "split(\"abc\", \"\")",
-        "extract(\"12 and 345\", \"[0-9]+\")",
-        "sum(for i in 1..30, j in 1..12 return i * j)",
-        "{f: function(n) n * 2, r: f(3)}.r",
-        "sort([3, 1, 2], function(x, y) x < y)[item > 1]",
-        "string join([\"a\", string(decimal(1 / 3, 2))], \", \")",
-        "5 in (? > 3)",
-    })
+    @ValueSource(
+            strings = {
+                "matches(\"FooBar\", \"^foo bar$\", \"ix\")",
+                "matches(pattern: \"^[\\u4e00-\\u9fa5]+$\", input: \"天山\")",
+                "matches(null, \"a\")",
+                "replace(\"0123456789\", \"(\\d{3})(\\d{3})(\\d{4})\", \"($1) $2-$3\")",
+                "replace(\"abc\", \"x*\", \"-\")",
+                "split(\";a;b;;\", \";\")",
+                "split(\"abc\", \"\")",
+                "extract(\"12 and 345\", \"[0-9]+\")",
+                "sum(for i in 1..30, j in 1..12 return i * j)",
+                "{f: function(n) n * 2, r: f(3)}.r",
+                "sort([3, 1, 2], function(x, y) x < y)[item > 1]",
+                "string join([\"a\", string(decimal(1 / 3, 2))], \", \")",
+                "5 in (? > 3)",
+                "get entries(context merge(context put({}, [\"a\", \"b\"], 1), context([{key: \"c\", value: 2}])))",
+            })
     void ordinaryExpressionsGiveTheLibrarysResult(String feel) {
-        assertThat(evaluate(feel)).isEqualTo(FeelEngineBuilder.forJava().build().evaluateExpression(feel, Map.of()).result());
+        assertThat(evaluate(feel))
+                .isEqualTo(FeelEngineBuilder.forJava()
+                        .build()
+                        .evaluateExpression(feel, Map.of())
+                        .result());
     }
 
     static Stream<String> costlyExpressions() {
@@ -141,31 +150,40 @@ class ExpressionLimitsTest {
         String feel = "count(for i in 1..500 return string length(text))";
         assertThat(evaluate(feel)).isEqualTo(500L);
         assertThatThrownBy(() -> new TransactionRunner(fixture.configuration)
-                .run(connection -> Stream.generate(() -> evaluate(feel)).limit(100).toList()))
+                        .run(connection ->
+                                Stream.generate(() -> evaluate(feel)).limit(100).toList()))
                 .hasMessageContaining(EXCEEDED);
     }
 
     @Test
     void exceededBudgetRaisesAnIncident() {
         deploy("costly.bpmn", PROCESS.formatted("", "count(for i in 1..5000 return i) = 1"));
-        String instance = fixture.engine.getRuntimeService().startProcessInstanceByKey("costly").getId();
+        String instance = fixture.engine
+                .getRuntimeService()
+                .startProcessInstanceByKey("costly")
+                .getId();
         var jobs = fixture.engine.getManagementService();
-        String job = jobs.createJobQuery().processInstanceId(instance).singleResult().getId();
+        String job =
+                jobs.createJobQuery().processInstanceId(instance).singleResult().getId();
         jobs.setJobRetries(job, 1);
 
         assertThatThrownBy(() -> jobs.executeJob(job));
 
         assertThat(fixture.engine.getRuntimeService().createIncidentQuery().list())
-                .map(Incident::getIncidentMessage).singleElement().asString().contains(EXCEEDED);
+                .map(Incident::getIncidentMessage)
+                .singleElement()
+                .asString()
+                .contains(EXCEEDED);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "string({f: function(x) external {java: {class: \"java.lang.Math\", method signature: \"abs(int)\"}}, r: f(-1)}.r)",
-        "object.class.name",
-        "object.length()",
-        "string(now())",
-    })
+    @ValueSource(
+            strings = {
+                "string({f: function(x) external {java: {class: \"java.lang.Math\", method signature: \"abs(int)\"}}, r: f(-1)}.r)",
+                "object.class.name",
+                "object.length()",
+                "string(now())",
+            })
     void javaAndTheClockAreRefusedAtRunTime(String feel) {
         assertThatThrownBy(() -> evaluate(feel)).hasMessageContaining("model.feel");
     }
@@ -176,29 +194,44 @@ class ExpressionLimitsTest {
     void unsupportedPatternIsRefusedAtDeploymentAndAtRunTime(String pattern) {
         assertThatThrownBy(() -> deploy("costly.bpmn", PROCESS.formatted("", "matches(\"a\", \"" + pattern + "\")")))
                 .isInstanceOf(EngineException.ModelRefused.class);
-        assertThatThrownBy(() -> evaluate("matches(\"a\", \"\" + \"" + pattern + "\")")).hasMessageContaining("model.feel");
+        assertThatThrownBy(() -> evaluate("matches(\"a\", \"\" + \"" + pattern + "\")"))
+                .hasMessageContaining("model.feel");
     }
 
     static Stream<String> costlyForAWitness() {
-        return Stream.of("floor(1, 99999999)", "(]1..2] or ".repeat(40), "matches(\"a\", \"a\")", "for i in 1..9999999 return i");
+        return Stream.of(
+                "floor(1, 99999999)",
+                "(]1..2] or ".repeat(40),
+                "matches(\"a\", \"a\")",
+                "for i in 1..9999999 return i");
     }
 
     @ParameterizedTest
     @MethodSource("costlyForAWitness")
     void witnessLeavesACostlyExpressionUnchecked(String feel) {
         var facts = new EvaluationFacts(Map.of(), name -> false);
-        assertThat(new FeelEvaluator().evaluate(new ModelExpression(feel, "feel"), facts).known()).isFalse();
+        assertThat(new FeelEvaluator()
+                        .evaluate(new ModelExpression(feel, "feel"), facts)
+                        .known())
+                .isFalse();
     }
 
     @Test
     void decisionEvaluatedOutsideACaseIsNotStored() {
         deploy("echo.dmn", DECISION.formatted(""));
 
-        var result = fixture.engine.getDecisionService().evaluateDecisionByKey("echo")
-                .variables(Map.of("citizen", "650102199003074516")).evaluate();
+        var result = fixture.engine
+                .getDecisionService()
+                .evaluateDecisionByKey("echo")
+                .variables(Map.of("citizen", "650102199003074516"))
+                .evaluate();
 
         assertThat(result.<String>getSingleEntry()).isEqualTo("650102199003074516");
-        assertThat(fixture.engine.getHistoryService().createHistoricDecisionInstanceQuery().count()).isZero();
+        assertThat(fixture.engine
+                        .getHistoryService()
+                        .createHistoricDecisionInstanceQuery()
+                        .count())
+                .isZero();
     }
 
     @Test
@@ -216,7 +249,8 @@ class ExpressionLimitsTest {
         String dmn = DECISION.formatted(
                 "<extensionElements><x xmlns='urn:x' " + hint.formatted("urn:x", "dmn") + "/></extensionElements>");
         String bpmn = PROCESS.formatted(hint.formatted("http://camunda.org/schema/1.0/bpmn", "bpmn"), "true");
-        String usual = PROCESS.formatted(hint.formatted("http://www.omg.org/spec/BPMN/20100524/MODEL", "usual"), "true");
+        String usual =
+                PROCESS.formatted(hint.formatted("http://www.omg.org/spec/BPMN/20100524/MODEL", "usual"), "true");
         try {
             deploy("costly.bpmn", usual);
             ProcessModelParser.parseRoot(usual.getBytes(StandardCharsets.UTF_8));

@@ -156,6 +156,21 @@ class UserTaskServiceTest {
     }
 
     @Test
+    void outsiderCannotReleaseATaskOrLearnItsAssignee() {
+        String task = fixture.task(AMR_LI, fixture.submit("release"));
+        for (boolean claimed : List.of(false, true)) {
+            if (claimed) {
+                fixture.tasks().claim(AMR_LI, task);
+            }
+            for (Actor outsider : List.of(FOUNDER, UngatedEngineFixture.OTHER_APPLICANT, TAX_ZHAO)) {
+                assertThatThrownBy(() -> fixture.tasks().release(outsider, task))
+                        .isInstanceOfSatisfying(
+                                NotPermitted.class, e -> assertThat(e.details()).doesNotContainKey("by"));
+            }
+        }
+    }
+
+    @Test
     void taskIsHeldByOnePersonUntilItIsGivenBack() {
         String number = fixture.submit("hold");
         String task = fixture.task(AMR_LI, number);

@@ -1,6 +1,5 @@
 package org.chancery.engine.cluster;
 
-import org.chancery.engine.Permission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,6 +26,7 @@ import org.chancery.engine.Command;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Permission;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.command.ServiceRegistry;

@@ -1,15 +1,15 @@
 package org.chancery.engine.command;
 
-import org.chancery.engine.Permission;
-import org.chancery.engine.cases.UngatedEngineFixture;
-import org.chancery.engine.Actor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Command;
 import org.chancery.engine.EngineServices;
+import org.chancery.engine.Permission;
+import org.chancery.engine.cases.UngatedEngineFixture;
 import org.junit.jupiter.api.Test;
 
 class ServiceRegistryTest {
@@ -82,16 +82,15 @@ class ServiceRegistryTest {
                 .hasMessageContaining("not provided by any installed module");
     }
 
-
     public interface Undeclared {
         String read(Actor actor);
     }
 
     @Test
     void methodWithoutAPermissionStopsTheStart() {
-        assertThatThrownBy(() -> registry.register(Undeclared.class, actor -> "")).hasMessageContaining("@Permission");
+        assertThatThrownBy(() -> registry.register(Undeclared.class, actor -> ""))
+                .hasMessageContaining("@Permission");
     }
-
 
     public interface Vault {
         @Permission(roles = Actor.Role.AUDITOR)
@@ -122,6 +121,7 @@ class ServiceRegistryTest {
     void undeclaredMethodIsDenied() {
         EngineServices services = new ServiceProxies(type -> type, new AuthorizationInterceptor(call -> "content"));
 
-        assertThatThrownBy(() -> services.service(Undeclared.class).read(UngatedEngineFixture.ADMIN)).hasMessageContaining("role-required");
+        assertThatThrownBy(() -> services.service(Undeclared.class).read(UngatedEngineFixture.ADMIN))
+                .hasMessageContaining("role-required");
     }
 }

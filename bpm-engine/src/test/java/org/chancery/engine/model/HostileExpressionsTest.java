@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.conformance.BoundedFeelParser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.model.ModelCheckFixture.condition;
@@ -21,6 +20,8 @@ import org.camunda.feel.api.FeelEngineBuilder;
 import org.camunda.feel.impl.interpreter.BuiltinFunctions;
 import org.camunda.feel.valuemapper.ValueMapper;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.conformance.BoundedFeelParser;
+import org.chancery.engine.model.lint.BpmnLinter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,24 +102,39 @@ class HostileExpressionsTest {
                 "now /* a */ /* b */ ( ) > filed",
                 "now //x\n () > filed",
                 "today\t() > filed",
-                "random/**/number() > 0.5",
                 "`now`() > filed",
                 "`today` () > filed",
                 "`random number`() > 0.5",
                 "`a\"b` = now() or c = \"d\"",
                 "filed in [filed..today()]",
-                "if approved thentoday() else filed",
                 "approved andnow() > filed",
                 "now\u00a0() > filed",
                 "now\u2028() > filed",
                 "uuid() = filed",
-                "if approved thenuuid () else filed",
             })
     void feelThatWouldNotReplayOrLeavesItIsRejected(String feel) {
         assertThat(findings(condition("language=\"feel\"", feel)))
                 .as(feel)
                 .extracting(Finding::code, Finding::element)
                 .containsExactly(tuple("model.feel", "toEnd"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "random/**/number() > 0.5",
+                "if approved thentoday() else filed",
+                "if approved thenuuid () else filed"
+            })
+    void disguisedCallThatDoesNotParseIsRejected(String feel) throws Exception {
+        String model = condition("language=\"feel\"", feel)
+                .replace(
+                        "<startEvent",
+                        "<sequenceFlow id='other' sourceRef='s' targetRef='e'/><exclusiveGateway default='other'");
+        ModelFile file = ModelFile.read("hostile.bpmn", ModelCheckFixture.bytes(model));
+        assertThat(new BpmnLinter(file.name(), file.graph()).errors())
+                .extracting(Finding::code, Finding::element)
+                .contains(tuple("unrunnable.feel", "toEnd"));
     }
 
     @ParameterizedTest
@@ -226,7 +242,8 @@ class HostileExpressionsTest {
         }
         assertThat(names).containsExactlyElementsOf(known);
         assertThat(names)
-                .filteredOn(name -> FeelValidator.findForbidden(name + "(1)", BoundedFeelParser.EXPRESSION).isPresent())
+                .filteredOn(name -> FeelValidator.findForbidden(name + "(1)", BoundedFeelParser.EXPRESSION)
+                        .isPresent())
                 .containsExactly("now", "random number", "today", "uuid");
     }
 }

@@ -59,7 +59,9 @@ final class CheckApplicationHandler implements ServiceTaskHandler {
         context.setPersonalField("legalRepBarred", "legalRep", String.valueOf(barred));
         context.setPersonalField("agentIdValid", "agent", String.valueOf(agent));
         context.setPersonalField("shareholderIdsValid", "applicant", String.valueOf(shareholders));
-        context.setVariable("representativeEligible", (legalRep.isEmpty() || adult) && !barred);
+        // A bar must not show in a fact or in the path, or anyone could look up a stranger by applying. The registrar
+        // sees it, and IssueLicenceHandler enforces it. The age is part of the number that the applicant entered.
+        context.setVariable("representativeEligible", legalRep.isEmpty() || adult);
         context.setVariable("identitiesConfirmed", legalRep.isPresent() && agent && shareholders);
     }
 

@@ -10,8 +10,8 @@ import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.rules.UnifiedSocialCreditCode;
 
 /**
- * Registers the company and issues its credit code. If the name was taken since the check, nothing is issued and a
- * clerk decides.
+ * Registers the company and issues its credit code. If the name was taken since the check, or the legal representative
+ * is barred, nothing is issued and a clerk decides.
  */
 final class IssueLicenceHandler implements ServiceTaskHandler {
 
@@ -19,6 +19,10 @@ final class IssueLicenceHandler implements ServiceTaskHandler {
     private static final String ENTERPRISE = "91";
     /** The legal basis that the completeness table gives for a name that is still taken. */
     private static final String NAME_TAKEN = "《市场主体登记管理条例》第十条、第二十条";
+
+    /** The reason for an ineligible representative. A case arrives here with it only if a review has overruled it. */
+    private static final String REPRESENTATIVE = "REPRESENTATIVE";
+
     /** The registrar's block of organisation codes. */
     private static final char BLOCK = 'M';
 
@@ -30,6 +34,17 @@ final class IssueLicenceHandler implements ServiceTaskHandler {
             context.setVariable("nameFree", false);
             context.setVariable("reason", "NAME_TAKEN");
             context.setVariable("ground", NAME_TAKEN);
+            context.setVariable("licenceIssued", false);
+            return;
+        }
+        boolean overruled =
+                context.variable("reason").filter(REPRESENTATIVE::equals).isPresent();
+        if (!overruled
+                && context.personalField("legalRepBarred")
+                        .filter("true"::equals)
+                        .isPresent()) {
+            context.setVariable("reason", REPRESENTATIVE);
+            context.setVariable("ground", "《市场主体登记管理条例》第十二条");
             context.setVariable("licenceIssued", false);
             return;
         }

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.Ledger;
@@ -93,6 +94,7 @@ class SideLedgerController {
     @Operation(summary = "Lists the side ledgers")
     @GetMapping("/api/ledgers")
     List<LedgerSummary> list() {
+        CurrentUser.actor().requireRole("role-required", Actor.Role.ADMINISTRATOR, Actor.Role.AUDITOR);
         return sideLedgers().all().entrySet().stream()
                 .map(one -> toSummary(one.getKey(), one.getValue()))
                 .toList();

@@ -1,9 +1,9 @@
 package org.chancery.console.observability;
 
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
 import java.time.Duration;
 import org.chancery.engine.Engine;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /** Reports a stuck job executor. It is not part of readiness or liveness: the job would block the next leader too. */
@@ -22,6 +22,8 @@ class JobsHealthIndicator implements HealthIndicator {
     @Override
     public Health health() {
         Duration longest = engine.longestRunningJob();
-        return (longest.compareTo(STUCK_AFTER) > 0 ? Health.down() : Health.up()).withDetail("longestRunningSeconds", longest.toSeconds()).build();
+        return (longest.compareTo(STUCK_AFTER) > 0 ? Health.down() : Health.up())
+                .withDetail("longestRunningSeconds", longest.toSeconds())
+                .build();
     }
 }

@@ -110,7 +110,12 @@ class NodeMetrics implements MeterBinder {
                 "Timers and steps that should run now",
                 registry,
                 node -> cachedWorkload(NodeWorkload::dueJobs));
-        gauge("chancery.jobs.longest.running", "seconds", "How long the oldest running timer or step has run", registry, node -> node.longestRunningJob().toMillis() / 1000.0);
+        gauge(
+                "chancery.jobs.longest.running",
+                "seconds",
+                "How long the oldest running timer or step has run",
+                registry,
+                node -> node.longestRunningJob().toMillis() / 1000.0);
         gauge(
                 "chancery.incidents",
                 "",

@@ -45,9 +45,9 @@ class DegradedNodeMetricsTest {
         new NodeMetrics(engine, Tags.empty()).bindTo(registry);
 
         assertThat(value("chancery.jobs.longest.running")).isEqualTo(180);
-        assertThat(new JobsHealthIndicator(engine).health().getStatus().getCode()).isEqualTo("DOWN");
+        assertThat(new JobsHealthIndicator(engine).health().getStatus().getCode())
+                .isEqualTo("DOWN");
     }
-
 
     @Test
     void leavesThatAreNotReplayedAndRowsAndNodesThatDifferAreCounted() {

@@ -1,8 +1,8 @@
 package org.chancery.features.ratings;
 
-import org.chancery.engine.Permission;
-import static org.chancery.engine.Permission.Check.PUBLIC;
 import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Permission.Check.PUBLIC;
+
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +12,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Command;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Permission;
 import org.chancery.engine.RouteByCase;
 
 /**

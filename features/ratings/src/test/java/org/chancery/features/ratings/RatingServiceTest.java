@@ -195,6 +195,8 @@ class RatingServiceTest {
         Actor both = new Actor("p-both", "hotline", Set.of(Role.CLERK), Set.of("hotline", "amr"));
         for (Actor rated : List.of(moved, both)) {
             assertThat(ratings.findRatedCase(rated, followUp)).isEmpty();
+            assertThat(cases.list(rated, followUp, 0, 10)).isEmpty();
+            assertThat(cases.list(HOTLINE, followUp, 0, 10)).hasSize(1);
             assertThatThrownBy(() -> cases.view(rated, followUp)).isInstanceOf(EngineException.NotFound.class);
             assertThatThrownBy(() -> tasks.open(rated, task)).hasMessageContaining("rating.recused");
             assertThatThrownBy(() -> tasks.complete(rated, task, Map.of())).hasMessageContaining("rating.recused");

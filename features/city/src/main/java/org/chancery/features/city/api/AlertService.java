@@ -1,17 +1,18 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.Permission;
-import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
-import static org.chancery.engine.Actor.Role.ANALYST;
-import static org.chancery.engine.Permission.Check.TWIN;
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Permission.Check.SELF;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.Permission.Check.SELF;
+import static org.chancery.engine.Permission.Check.TWIN;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Command;
+import org.chancery.engine.Permission;
 
 /**
  * Manages alerts raised by the city's rules and the operators' responses (ADR 0052). Each step is a ledger record that
@@ -35,14 +36,20 @@ public interface AlertService {
      *
      * @param moment empty for now
      */
-    @Permission(roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR}, denial = "city.read-not-permitted")
+    @Permission(
+            roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR},
+            denial = "city.read-not-permitted")
     List<Alert> listActive(Actor actor, Optional<Instant> moment);
 
-    @Permission(roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR}, denial = "city.read-not-permitted")
+    @Permission(
+            roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR},
+            denial = "city.read-not-permitted")
     Alert get(Actor actor, String id);
 
     /** Returns an alert's full history, oldest first. */
-    @Permission(roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR}, denial = "city.read-not-permitted")
+    @Permission(
+            roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR},
+            denial = "city.read-not-permitted")
     List<HistoryEntry> history(Actor actor, String id);
 
     /**

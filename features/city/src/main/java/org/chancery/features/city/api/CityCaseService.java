@@ -1,12 +1,12 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.Permission;
-import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
-import static org.chancery.engine.Actor.Role.ANALYST;
-import static org.chancery.engine.Permission.Check.NODE;
-import static org.chancery.engine.Actor.Role.DATA_OFFICER;
-import static org.chancery.engine.Actor.Role.AUDITOR;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.Actor.Role.DATA_OFFICER;
+import static org.chancery.engine.Permission.Check.NODE;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +16,7 @@ import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Command;
 import org.chancery.engine.DecisionResult;
+import org.chancery.engine.Permission;
 
 /** Lets the twin open city cases, evaluate active decisions and execute external tasks. */
 public interface CityCaseService {
@@ -48,7 +49,9 @@ public interface CityCaseService {
     String open(Actor actor, String service, Map<String, Object> facts, String key);
 
     /** Returns the number of the case opened with this idempotency key. */
-    @Permission(roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR}, denial = "city.read-not-permitted")
+    @Permission(
+            roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR},
+            denial = "city.read-not-permitted")
     Optional<String> findCaseNumber(Actor actor, String key);
 
     /**
@@ -56,7 +59,9 @@ public interface CityCaseService {
      *
      * @param moment empty for now
      */
-    @Permission(roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR}, denial = "city.read-not-permitted")
+    @Permission(
+            roles = {CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR},
+            denial = "city.read-not-permitted")
     List<CityCase> cases(Actor actor, Optional<Instant> moment);
 
     /**
@@ -167,7 +172,9 @@ public interface CityCaseService {
      * Returns the cases that have read an entity, newest first. Also available to data officers, who erase the data
      * that those cases received.
      */
-    @Permission(roles = {DATA_OFFICER, CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR}, denial = "city.read-not-permitted")
+    @Permission(
+            roles = {DATA_OFFICER, CITY_OPERATOR, ANALYST, AUDITOR, ADMINISTRATOR},
+            denial = "city.read-not-permitted")
     List<Access> accesses(Actor actor, String entity, int limit);
 
     record Access(String caseNumber, String purpose, List<String> attributes, Instant at) {}

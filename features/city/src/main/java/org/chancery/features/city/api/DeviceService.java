@@ -1,10 +1,10 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.Permission;
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Permission.Check.TWIN;
-import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.Permission.Check.TWIN;
+
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Command;
+import org.chancery.engine.Permission;
 
 /**
  * Manages the devices that may report readings, and their keys. Each enrolment and revocation is a ledger record (ADR
@@ -83,19 +84,27 @@ public interface DeviceService {
     Map<String, String> keys(Actor actor, String ticket);
 
     /** Revokes the devices' keys. The twin disconnects them within a second or two. */
-    @Permission(roles = {ADMINISTRATOR, CITY_OPERATOR}, denial = "devices.revoke-not-permitted")
+    @Permission(
+            roles = {ADMINISTRATOR, CITY_OPERATOR},
+            denial = "devices.revoke-not-permitted")
     @Command("devices.revoke")
     void revoke(Actor actor, List<String> ids);
 
-    @Permission(roles = {ADMINISTRATOR, CITY_OPERATOR, AUDITOR}, denial = "devices.read-not-permitted")
+    @Permission(
+            roles = {ADMINISTRATOR, CITY_OPERATOR, AUDITOR},
+            denial = "devices.read-not-permitted")
     Optional<Device> find(Actor actor, String id);
 
     /** Returns up to 200 devices whose id contains the text, ignoring case, ordered by id. */
-    @Permission(roles = {ADMINISTRATOR, CITY_OPERATOR, AUDITOR}, denial = "devices.read-not-permitted")
+    @Permission(
+            roles = {ADMINISTRATOR, CITY_OPERATOR, AUDITOR},
+            denial = "devices.read-not-permitted")
     List<Device> search(Actor actor, String text, int first, int count);
 
     /** Returns the total number of matches for {@link #search}. */
-    @Permission(roles = {ADMINISTRATOR, CITY_OPERATOR, AUDITOR}, denial = "devices.read-not-permitted")
+    @Permission(
+            roles = {ADMINISTRATOR, CITY_OPERATOR, AUDITOR},
+            denial = "devices.read-not-permitted")
     long count(Actor actor, String text);
 
     /**

@@ -1,11 +1,11 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.Permission;
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Actor.Role.DATA_OFFICER;
-import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
-import static org.chancery.engine.Actor.Role.AUDITOR;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.Actor.Role.DATA_OFFICER;
+import static org.chancery.engine.Permission.Check.OBJECT;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +14,7 @@ import org.chancery.engine.Command;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.Permission;
 import org.chancery.ledger.Receipt;
 
 /**
@@ -64,7 +65,9 @@ public interface HouseholdService extends HouseholdKeyProvider {
      * Returns a device's tenancies, current first; empty if the device was never enrolled. Restricted to
      * administrators, city operators, auditors and data officers.
      */
-    @Permission(roles = {ADMINISTRATOR, CITY_OPERATOR, AUDITOR, DATA_OFFICER}, denial = "households.read-not-permitted")
+    @Permission(
+            roles = {ADMINISTRATOR, CITY_OPERATOR, AUDITOR, DATA_OFFICER},
+            denial = "households.read-not-permitted")
     List<Tenancy> tenancies(Actor actor, String device);
 
     /**
@@ -74,7 +77,9 @@ public interface HouseholdService extends HouseholdKeyProvider {
      * @param ending the tenancy that ends; prevents two users from recording the same move twice
      * @throws EngineException.AlreadyDone if that tenancy has already ended
      */
-    @Permission(roles = {ADMINISTRATOR, CITY_OPERATOR, DATA_OFFICER}, denial = "households.move-not-permitted")
+    @Permission(
+            roles = {ADMINISTRATOR, CITY_OPERATOR, DATA_OFFICER},
+            denial = "households.move-not-permitted")
     @Command("households.move-in")
     void moveIn(Actor actor, String device, int ending);
 

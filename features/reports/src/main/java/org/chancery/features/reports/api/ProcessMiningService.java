@@ -1,11 +1,11 @@
 package org.chancery.features.reports.api;
 
-import org.chancery.engine.Permission;
-import static org.chancery.engine.Permission.Check.OBJECT;
 import static org.chancery.engine.Actor.Role.ANALYST;
 import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Actor.Role.SUPERVISOR;
 import static org.chancery.engine.Actor.Role.PROCESS_OPERATOR;
+import static org.chancery.engine.Actor.Role.SUPERVISOR;
+import static org.chancery.engine.Permission.Check.OBJECT;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +13,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
+import org.chancery.engine.Permission;
 import org.chancery.features.reports.api.CaseHistory.Step;
 import org.chancery.features.reports.api.StatisticsService.Period;
 import org.chancery.features.reports.api.StatisticsService.TargetStatus;
@@ -26,7 +27,10 @@ import org.chancery.features.reports.api.StatisticsService.TargetStatus;
  */
 public interface ProcessMiningService {
 
-    @Permission(value = OBJECT, roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR}, denial = "statistics.roles")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR},
+            denial = "statistics.roles")
     long count(Actor actor, Selection selection);
 
     /**
@@ -34,14 +38,20 @@ public interface ProcessMiningService {
      *
      * @param reader called outside any transaction; returns whether to continue
      */
-    @Permission(value = OBJECT, roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR}, denial = "statistics.roles")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR},
+            denial = "statistics.roles")
     void forEachHistory(Actor actor, Selection selection, Predicate<CaseHistory> reader);
 
     /**
      * @param shouldContinue called after each case with the number read so far; if it returns false, the result covers
      *     only those
      */
-    @Permission(value = OBJECT, roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR}, denial = "statistics.roles")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR},
+            denial = "statistics.roles")
     Analysis analyse(Actor actor, Selection selection, LongPredicate shouldContinue);
 
     /**

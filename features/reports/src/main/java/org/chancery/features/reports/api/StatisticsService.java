@@ -1,16 +1,17 @@
 package org.chancery.features.reports.api;
 
-import org.chancery.engine.Permission;
-import static org.chancery.engine.Permission.Check.OBJECT;
 import static org.chancery.engine.Actor.Role.ANALYST;
 import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Actor.Role.SUPERVISOR;
 import static org.chancery.engine.Actor.Role.PROCESS_OPERATOR;
+import static org.chancery.engine.Actor.Role.SUPERVISOR;
+import static org.chancery.engine.Permission.Check.OBJECT;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Permission;
 
 /**
  * Reports step counts and durations against their targets, and how many cases meet their time limits. Analysts, process
@@ -30,15 +31,24 @@ public interface StatisticsService {
      * @param ended only activity instances that ended in this period count
      * @return empty if there is no such version
      */
-    @Permission(value = OBJECT, roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR}, denial = "statistics.roles")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR},
+            denial = "statistics.roles")
     List<Step> steps(Actor actor, String process, String sha256, Period ended);
 
     /** Counts open cases by service and status against the promised limit. Omits services without any. */
-    @Permission(value = OBJECT, roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR}, denial = "statistics.roles")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR},
+            denial = "statistics.roles")
     List<OpenCases> openCases(Actor actor);
 
     /** Counts the cases closed in a period, by service. Omits services without any. */
-    @Permission(value = OBJECT, roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR}, denial = "statistics.roles")
+    @Permission(
+            value = OBJECT,
+            roles = {ANALYST, PROCESS_OPERATOR, AUDITOR, SUPERVISOR},
+            denial = "statistics.roles")
     List<ClosedCases> closedCases(Actor actor, Period period);
 
     /** A time interval that includes its start and excludes its end. */

@@ -1,10 +1,10 @@
 package org.chancery.features.city.twin.ngsi;
 
-import org.chancery.engine.LinearRegexCompiler;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.chancery.engine.LinearRegexCompiler;
 
 /**
  * A client-supplied regular expression. RE2 never backtracks, so run time is bounded by text length times program size.

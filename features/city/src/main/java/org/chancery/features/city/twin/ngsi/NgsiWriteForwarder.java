@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.ngsi;
 
-import org.chancery.engine.Permission;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,6 +13,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.AtMostOnceService;
 import org.chancery.engine.Command;
 import org.chancery.engine.Engine;
+import org.chancery.engine.Permission;
 import org.chancery.features.city.twin.NgsiService.Request;
 import org.chancery.features.city.twin.NgsiService.Response;
 import org.chancery.features.city.twin.TwinJournal;

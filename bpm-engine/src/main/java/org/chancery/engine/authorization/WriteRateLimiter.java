@@ -1,4 +1,4 @@
-package org.chancery.engine.documents;
+package org.chancery.engine.authorization;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -11,17 +11,19 @@ import org.chancery.engine.EngineException.NotPermitted;
  * A per-person token bucket that holds one hour's allowance. The state is in the leader's memory, because a counter in
  * a table would itself fill the ledger; it resets when the leader changes. Thread-safe.
  */
-final class WriteRateLimiter {
+public final class WriteRateLimiter {
 
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final Clock clock;
     private final int perHour;
+    private final String errorCode;
 
     /** When each person's bucket is full again. Full buckets have no entry. */
     private final Map<String, Instant> refilledAt = new HashMap<>();
 
-    WriteRateLimiter(Clock clock, int perHour) {
+    public WriteRateLimiter(Clock clock, int perHour, String errorCode) {
+        this.errorCode = errorCode;
         this.clock = clock;
         this.perHour = perHour;
     }
@@ -30,7 +32,7 @@ final class WriteRateLimiter {
      * @param permits the cost; capped at one hour's allowance, so that every request can succeed eventually
      * @throws NotPermitted with the {@code seconds} to wait; a rejected request costs nothing
      */
-    synchronized void acquire(String person, int permits) {
+    public synchronized void acquire(String person, int permits) {
         Instant now = clock.instant();
         Instant latest = now.plus(HOUR);
         refilledAt
@@ -41,8 +43,13 @@ final class WriteRateLimiter {
                 .plus(HOUR.multipliedBy(Math.min(permits, perHour)).dividedBy(perHour));
         if (then.isAfter(latest)) {
             long seconds = Duration.between(latest, then).minusNanos(1).toSeconds() + 1;
-            throw new NotPermitted("document.rate-limited", Map.of("seconds", seconds));
+            throw new NotPermitted(errorCode, Map.of("seconds", seconds));
         }
         refilledAt.put(person, then);
+    }
+
+    /** Returns one permit, after a failure that was not the user's fault. */
+    public synchronized void refund(String person) {
+        refilledAt.computeIfPresent(person, (key, at) -> at.minus(HOUR.dividedBy(perHour)));
     }
 }

@@ -1,4 +1,4 @@
-package org.chancery.engine.documents;
+package org.chancery.engine.authorization;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,8 +14,8 @@ class WriteRateLimiterTest {
 
     private Instant now = Instant.parse("2026-12-28T01:00:00Z");
     private final InstantSource time = () -> now;
-    private final WriteRateLimiter limiter =
-            new WriteRateLimiter(time.withZone(ZoneOffset.UTC), UploadQuota.DEFAULT.draftsPerHour());
+    private final WriteRateLimiter limiter = new WriteRateLimiter(
+            time.withZone(ZoneOffset.UTC), UploadQuota.DEFAULT.draftsPerHour(), "document.rate-limited");
 
     @Test
     void browserThatSavesTwoPagesAsOftenAsItCanIsNeverRejected() {
