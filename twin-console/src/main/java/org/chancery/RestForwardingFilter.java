@@ -23,6 +23,7 @@ import org.chancery.engine.Command;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Permission;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.engine.node.EngineRestEndpoint;
@@ -58,6 +59,7 @@ final class RestForwardingFilter implements Filter {
 
     /** Executes REST writes on a shard's leader. Bodies are bytes, so that encoding cannot change their numbers. */
     public interface RestWriteService extends AtMostOnceService {
+        @Permission(Permission.Check.NODE)
         @Command(value = "engine-rest.write", abandonOnLeaderChange = true)
         Optional<ForwardedResponse> write(ForwardedRequest request);
     }

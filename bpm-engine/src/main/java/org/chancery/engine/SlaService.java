@@ -1,5 +1,8 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Actor.Role.SUPERVISOR;
+import static org.chancery.engine.Permission.Check.OBJECT;
+
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +24,7 @@ public interface SlaService {
      *
      * @throws EngineException.NotFound if the case is not visible to the user
      */
+    @Permission(OBJECT)
     Optional<SlaStatus> status(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -28,6 +32,7 @@ public interface SlaService {
      *
      * @throws EngineException.NotFound if the case is not visible to the user
      */
+    @Permission(OBJECT)
     Optional<WaitState> waitState(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -38,6 +43,7 @@ public interface SlaService {
      *     the statutory limit has expired
      * @throws EngineException.AlreadyDone if the clock is already paused
      */
+    @Permission(OBJECT)
     @Command("sla.pause")
     void pause(Actor actor, @RouteByCase String caseNumber, SlaPolicy.PauseReason reason);
 
@@ -46,6 +52,7 @@ public interface SlaService {
      *
      * @throws EngineException.AlreadyDone if the clock is running
      */
+    @Permission(OBJECT)
     @Command("sla.resume")
     void resume(Actor actor, @RouteByCase String caseNumber);
 
@@ -55,6 +62,7 @@ public interface SlaService {
      *
      * @throws EngineException.AlreadyDone if it was already extended
      */
+    @Permission(OBJECT)
     @Command("sla.extend")
     void extend(Actor actor, @RouteByCase String caseNumber);
 
@@ -64,6 +72,7 @@ public interface SlaService {
      *
      * @throws EngineException.NotPermitted unless the actor is a supervisor
      */
+    @Permission(value = OBJECT, roles = SUPERVISOR, denial = "clock.supervisors-only")
     Page list(Actor supervisor, Watchlist watchlist, int offset, int limit);
 
     enum State {

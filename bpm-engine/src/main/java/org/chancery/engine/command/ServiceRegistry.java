@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.AtMostOnceService;
 import org.chancery.engine.Command;
 import org.chancery.engine.EngineServices;
+import org.chancery.engine.Permission;
 
 /** The service implementations of one shard, and the last link of its interceptor chain. Thread-safe. */
 public final class ServiceRegistry implements ServiceInvoker {
@@ -25,7 +26,8 @@ public final class ServiceRegistry implements ServiceInvoker {
     /**
      * Registers a service whose calls each concern one shard.
      *
-     * @throws IllegalArgumentException if the service or a command's name is taken, or a {@link Command} is declared wrongly
+     * @throws IllegalArgumentException if the service or a command's name is taken, or a {@link Command} or
+     *     {@link Permission} is missing or declared wrongly
      */
     public <T> void register(Class<T> type, T implementation) {
         register(type, implementation, type);
@@ -42,6 +44,14 @@ public final class ServiceRegistry implements ServiceInvoker {
                     proxied.isInterface() && Modifier.isPublic(proxied.getModifiers()),
                     proxied,
                     "must be a public interface");
+        }
+        for (Method method : type.getMethods()) {
+            if (Modifier.isAbstract(method.getModifiers())) {
+                require(
+                        AuthorizationInterceptor.isDeclared(method),
+                        method,
+                        "needs a @Permission that fits its roles and its Actor parameter");
+            }
         }
         require(
                 services.putIfAbsent(type, new Registration(type, implementation, crossShard)) == null,

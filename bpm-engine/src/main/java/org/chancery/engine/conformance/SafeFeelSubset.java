@@ -11,6 +11,7 @@ import org.camunda.feel.syntaxtree.ConstNumber;
 import org.camunda.feel.syntaxtree.Filter;
 import org.camunda.feel.syntaxtree.FunctionInvocation;
 import org.camunda.feel.syntaxtree.ParsedExpression;
+import org.camunda.feel.syntaxtree.PositionalFunctionParameters;
 
 /**
  * The subset of FEEL whose evaluation cost is roughly linear in its size, for any model and record. It excludes loops,
@@ -37,6 +38,8 @@ final class SafeFeelSubset {
      * disagree because of it.
      */
     private static final int MAX_TREE_DEPTH = 100;
+
+    private static final int MAX_SCALE = 100;
 
     /** FEEL syntax node classes whose results are no larger than their operands. */
     private static final Set<String> ALLOWED_NODES = Set.of(
@@ -144,7 +147,9 @@ final class SafeFeelSubset {
         String name = part.getClass().getName();
         boolean known = !name.startsWith(SYNTAX)
                 || ALLOWED_NODES.contains(name.substring(SYNTAX.length()))
-                || part instanceof FunctionInvocation call && FUNCTIONS.contains(call.function())
+                || part instanceof FunctionInvocation call
+                        && FUNCTIONS.contains(call.function())
+                        && !mayHaveLargeScale(call)
                 || part instanceof Filter filter && filter.filter() instanceof ConstNumber;
         return known
                 && depth <= MAX_TREE_DEPTH
@@ -153,6 +158,15 @@ final class SafeFeelSubset {
                     case Product composed -> allAllowed(composed.productIterator(), depth + 1);
                     default -> true;
                 };
+    }
+
+    /** Rounding to a scale of n computes a number with n digits. */
+    private static boolean mayHaveLargeScale(FunctionInvocation call) {
+        return Set.of("floor", "ceiling").contains(call.function())
+                && call.params() instanceof PositionalFunctionParameters arguments
+                && arguments.params().size() > 1
+                && !(arguments.params().last() instanceof ConstNumber scale
+                        && Math.abs(scale.value().toDouble()) <= MAX_SCALE);
     }
 
     private static boolean allAllowed(Iterator<?> parts, int depth) {

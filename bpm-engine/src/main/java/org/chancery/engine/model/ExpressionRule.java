@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.conformance.BoundedFeelParser;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -53,9 +54,19 @@ final class ExpressionRule implements ModelRule {
     }
 
     private static Stream<Finding> checkFeel(ModelFile file, Element element, String text) {
-        return Stream.concat(
-                FeelValidator.isTooLong(text) ? tooLong(file, element) : Stream.empty(),
-                toFinding(file, element, FeelValidator.findForbidden(text), "model.feel"));
+        String parent = String.valueOf(element.getParentNode().getLocalName());
+        if (parent.equals("textAnnotation") || parent.equals("annotationEntry")) {
+            return Stream.empty();
+        }
+        BoundedFeelParser parser =
+                parent.equals("inputEntry") ? BoundedFeelParser.UNARY_TESTS : BoundedFeelParser.EXPRESSION;
+        try {
+            return Stream.concat(
+                    FeelValidator.isTooLong(text) ? tooLong(file, element) : Stream.empty(),
+                    toFinding(file, element, FeelValidator.findForbidden(text, parser), "model.feel"));
+        } catch (BoundedFeelParser.TooComplexException e) {
+            return tooLong(file, element);
+        }
     }
 
     private static Stream<Finding> tooLong(ModelFile file, Element element) {

@@ -1,6 +1,7 @@
 package org.chancery.engine.model;
 
 import java.util.Set;
+import javax.script.Bindings;
 import javax.script.ScriptEngine;
 import javax.script.ScriptEngineFactory;
 import javax.script.ScriptEngineManager;
@@ -9,6 +10,7 @@ import org.operaton.bpm.engine.delegate.Expression;
 import org.operaton.bpm.engine.delegate.VariableScope;
 import org.operaton.bpm.engine.impl.scripting.ExecutableScript;
 import org.operaton.bpm.engine.impl.scripting.ScriptFactory;
+import org.operaton.bpm.engine.impl.scripting.SourceExecutableScript;
 import org.operaton.bpm.engine.impl.scripting.engine.DefaultScriptEngineResolver;
 import org.operaton.bpm.engine.impl.scripting.engine.OperatonScriptEngineManager;
 import org.operaton.bpm.engine.impl.scripting.engine.Resolver;
@@ -44,6 +46,24 @@ public final class FeelOnlyScriptEngineResolver extends DefaultScriptEngineResol
 
     /** Allows only inline scripts, which the rules have validated. Scripts from files or expressions are rejected. */
     public static final class InlineScriptFactory extends ScriptFactory {
+
+        private final BoundedFeelEngine feel;
+
+        public InlineScriptFactory(BoundedFeelEngine feel) {
+            this.feel = feel;
+        }
+
+        /** The resolver has refused other languages by the time that the script is evaluated. */
+        @Override
+        public ExecutableScript createScriptFromSource(String language, String source) {
+            return new SourceExecutableScript(language, source) {
+                @Override
+                public Object evaluate(ScriptEngine unbounded, VariableScope scope, Bindings variables) {
+                    return feel.evaluateScript(source, variables);
+                }
+            };
+        }
+
         @Override
         public ExecutableScript createScriptFromResource(String language, String resource) {
             throw notInline(resource);

@@ -12,8 +12,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ModelCheckService;
+import org.chancery.engine.conformance.SchemaLocationGuard;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
+import org.operaton.bpm.model.xml.ModelParseException;
 
 /**
  * Applies the rules that a deployment must pass before the engine parses it. Reports all findings at once, in file name
@@ -103,7 +105,11 @@ public final class ModelRuleChecker {
 
     private static void readModel(String name, byte[] content, List<ModelFile> into, List<Finding> findings) {
         try {
-            into.add(ModelFile.read(name, content));
+            ModelFile file = ModelFile.read(name, content);
+            (name.endsWith(".dmn") ? SchemaLocationGuard.DMN : SchemaLocationGuard.BPMN).check(content);
+            into.add(file);
+        } catch (ModelParseException e) {
+            findings.add(new Finding(name, "", "model.schema-location", Map.of()));
         } catch (ModelFile.UnreadableModelException e) {
             findings.add(e.finding());
         }

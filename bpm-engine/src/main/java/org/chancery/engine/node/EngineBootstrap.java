@@ -42,6 +42,7 @@ import org.chancery.engine.cases.DefaultCaseService;
 import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.cases.ServiceTaskDelegate;
 import org.chancery.engine.cluster.RestorationService;
+import org.chancery.engine.command.AuthorizationInterceptor;
 import org.chancery.engine.command.ServiceInvoker;
 import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.conformance.CaseConformance;
@@ -62,6 +63,7 @@ import org.chancery.engine.membership.SchemaUpgrader;
 import org.chancery.engine.membership.StandaloneClusterNodeService;
 import org.chancery.engine.message.CrossShardMessageRelay;
 import org.chancery.engine.message.SendMessageDelegate;
+import org.chancery.engine.model.BoundedFeelEngine;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.DeploymentGuard;
 import org.chancery.engine.model.DeploymentResourceCache;
@@ -102,6 +104,7 @@ import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
+import org.operaton.bpm.dmn.engine.impl.DefaultDmnEngineConfiguration;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
@@ -202,7 +205,10 @@ public final class EngineBootstrap {
         engine.setBeans(handlerBeans);
         engine.setExpressionManager(new RestrictedExpressionEvaluator(handlerBeans));
         engine.setScriptEngineResolver(new FeelOnlyScriptEngineResolver());
-        engine.setScriptFactory(new FeelOnlyScriptEngineResolver.InlineScriptFactory());
+        BoundedFeelEngine feel = new BoundedFeelEngine();
+        engine.setScriptFactory(new FeelOnlyScriptEngineResolver.InlineScriptFactory(feel));
+        engine.setDmnEngineConfiguration(new DefaultDmnEngineConfiguration().feelEngineFactory(() -> feel));
+        engine.setDmnHistoryEventProducer(new CaseDecisionHistoryProducer());
         engine.setResolverFactories(List.of(new FeelOnlyScriptEngineResolver.VariableResolverFactory()));
         engine.setEnableFetchScriptEngineFromProcessApplication(false);
         engine.setEnableScriptEngineLoadExternalResources(false);
@@ -256,7 +262,15 @@ public final class EngineBootstrap {
         FormInputValidator input = new FormInputValidator(config.checks());
         CaseAccessPolicy rights = new CaseAccessPolicy(engine.getTaskService(), models.files());
         CaseStarter starter = new CaseStarter(
-                transactions, models, deployer, engine.getRuntimeService(), keys, input, shard, config.clock());
+                transactions,
+                models,
+                deployer,
+                engine.getRuntimeService(),
+                keys,
+                input,
+                shard,
+                config.clock(),
+                config.filingsPerHour());
         DefaultCaseService cases =
                 new DefaultCaseService(transactions, starter, rights, engine, models, keys, ledger, decryptor);
         DefaultUserTaskService tasks = new DefaultUserTaskService(transactions, engine, models, keys, input);
@@ -323,7 +337,7 @@ public final class EngineBootstrap {
 
         return new Components(
                 services,
-                new ExceptionTranslator(deployer.deniedAttempts().interceptor(services)),
+                new ExceptionTranslator(deployer.deniedAttempts().interceptor(new AuthorizationInterceptor(services))),
                 new LeaderTaskScheduler(leaderTasks, config.timers().leaderTasks()),
                 prefetcher,
                 // new models may call handlers that nodes on the previous release do not have

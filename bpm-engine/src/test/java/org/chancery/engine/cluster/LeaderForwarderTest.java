@@ -26,6 +26,7 @@ import org.chancery.engine.Command;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Permission;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.command.ServiceRegistry;
@@ -396,6 +397,7 @@ class LeaderForwarderTest {
     }
 
     public interface EchoService extends AtMostOnceService {
+        @Permission(Permission.Check.NODE)
         @Command("echo")
         Optional<byte[]> echo(byte[] body);
     }

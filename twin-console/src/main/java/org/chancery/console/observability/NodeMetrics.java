@@ -111,6 +111,12 @@ class NodeMetrics implements MeterBinder {
                 registry,
                 node -> cachedWorkload(NodeWorkload::dueJobs));
         gauge(
+                "chancery.jobs.longest.running",
+                "seconds",
+                "How long the oldest running timer or step has run",
+                registry,
+                node -> node.longestRunningJob().toMillis() / 1000.0);
+        gauge(
                 "chancery.incidents",
                 "",
                 "Steps that failed permanently and need an operator",

@@ -1,9 +1,12 @@
 package org.chancery.features.city.api;
 
+import static org.chancery.engine.Permission.Check.TWIN;
+
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Permission;
 
 /**
  * Provides the keys with which the twin encrypts household device readings (ADR 0056). Each <i>tenancy</i> (one
@@ -19,6 +22,7 @@ public interface HouseholdKeyProvider {
     record Key(int tenancy, byte[] secret) {}
 
     /** Returns each device's current tenancy key. Missing keys are created, which waits for a quorum. */
+    @Permission(value = TWIN, denial = "households.twin-only")
     Map<String, Key> currentKeys(Actor twin, Set<String> devices);
 
     /**
@@ -27,5 +31,6 @@ public interface HouseholdKeyProvider {
      * @return empty if the key was erased or omitted by a restore
      * @throws EngineException.NotCurrent if this node cannot determine that now
      */
+    @Permission(value = TWIN, denial = "households.twin-only")
     Optional<byte[]> findKey(Actor twin, String device, int tenancy);
 }

@@ -13,6 +13,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.AtMostOnceService;
 import org.chancery.engine.Command;
 import org.chancery.engine.Engine;
+import org.chancery.engine.Permission;
 import org.chancery.features.city.twin.NgsiService.Request;
 import org.chancery.features.city.twin.NgsiService.Response;
 import org.chancery.features.city.twin.TwinJournal;
@@ -33,6 +34,7 @@ final class NgsiWriteForwarder {
 
     /** Executes NGSI-LD writes on the node that leads the journal. */
     public interface NgsiWriteService extends AtMostOnceService {
+        @Permission(Permission.Check.OBJECT)
         @Command("ngsi.write")
         Optional<Response> write(String id, Actor actor, Request request);
     }
