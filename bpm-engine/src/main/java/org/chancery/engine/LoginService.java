@@ -107,7 +107,8 @@ public interface LoginService {
     List<NodeEntry> entries(Actor actor, Optional<String> person, boolean failuresOnly, int first, int count);
 
     /** Returns whether any node has reported the sign-in with this session id. */
-    boolean hasStarted(String login);
+    @Permission(Permission.Check.NODE)
+boolean hasStarted(String login);
 
     /** Returns whether any node has reported that the session ended. */
     @Permission(NODE)

@@ -116,7 +116,7 @@ class EndpointAuthorizationIT {
         boolean isServed(HttpResponse<String> actual) {
             String[] expected = (response + " ").split(" ", 2);
             return response.equals("admitted")
-                    ? actual.statusCode() != 401 && actual.statusCode() != 403
+                    ? actual.statusCode() != 401 && actual.statusCode() != 403 && actual.statusCode() < 500
                     : String.valueOf(actual.statusCode()).matches(expected[0])
                             && actual.body().contains(expected[1].strip());
         }
@@ -212,10 +212,7 @@ class EndpointAuthorizationIT {
         List<String> callers = new ArrayList<>(row == UNLISTED ? List.of("admin") : USERS);
         callers.addFirst(ANONYMOUS);
         if (path.startsWith(ENGINE_REST) || path.startsWith("/api")) {
-            application
-                    .getBean(AccountStore.class)
-                    .findByUsername("worker")
-                    .ifPresent(worker -> callers.add(worker.username()));
+            callers.add(DemoAccounts.WORKER);
         }
         for (String caller : callers) {
             HttpResponse<String> response = send(caller, request[0], path, body);

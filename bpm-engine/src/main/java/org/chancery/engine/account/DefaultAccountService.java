@@ -1,5 +1,6 @@
 package org.chancery.engine.account;
 
+import org.chancery.engine.authorization.WriteRateLimiter;
 import java.sql.Connection;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -40,10 +41,15 @@ import org.chancery.ledger.SubjectKeyStore;
  */
 public final class DefaultAccountService implements AccountService {
 
-    private final TransactionRunner transactions;
+    private static final int REGISTRATIONS_PER_HOUR = 2_000;
+private static final int OWN_CHANGES_PER_HOUR = 60;
+
+private final TransactionRunner transactions;
     private final AccountRepository accounts;
     private final OrganisationService organisation;
     private final Clock clock;
+private final WriteRateLimiter registrations;
+private final WriteRateLimiter ownChanges;
 
     public DefaultAccountService(
             TransactionRunner transactions, SubjectKeyStore keys, OrganisationService organisation, Clock clock) {
@@ -51,6 +57,8 @@ public final class DefaultAccountService implements AccountService {
         this.accounts = new AccountRepository(keys);
         this.organisation = organisation;
         this.clock = clock;
+this.registrations = new WriteRateLimiter(clock, REGISTRATIONS_PER_HOUR, "user.rate-limited");
+this.ownChanges = new WriteRateLimiter(clock, OWN_CHANGES_PER_HOUR, "user.rate-limited");
     }
 
     @Override
@@ -98,7 +106,7 @@ public final class DefaultAccountService implements AccountService {
         if (existing.isPresent()) {
             update(existing.get().personId(), "bootstrap", account -> {
                 permit(account.actor().hasRole(Role.ADMINISTRATOR), "user.not-an-administrator");
-                return account.nextGeneration(account.access(), true).with(invited);
+                return withoutCredentials(account, true, invited);
             });
             return;
         }
@@ -117,7 +125,8 @@ public final class DefaultAccountService implements AccountService {
 
     @Override
     public void register(String email, String name, String passwordHash) {
-        UserAccount account = prepare(email, name, Access.CITIZEN, Credentials.ofPassword(passwordHash));
+        registrations.acquire("everyone", 1);
+UserAccount account = prepare(email, name, Access.CITIZEN, Credentials.ofPassword(passwordHash));
         exclusively(connection -> insert(connection, account, "register"));
     }
 
@@ -258,7 +267,8 @@ public final class DefaultAccountService implements AccountService {
             // Otherwise one administrator could erase a clerk's name, by first making the clerk a citizen.
             boolean removesStaff = !access.isCitizen()
                     && (type == ChangeType.ERASE || request.access().isCitizen());
-            if (access.isPrivileged() || request.access().isPrivileged() || removesStaff) {
+            boolean relinks = !access.providerSubject().equals(request.access().providerSubject());
+if (access.isPrivileged() || request.access().isPrivileged() || removesStaff || relinks) {
                 accounts.save(connection, account.withPendingChange(Optional.of(request)));
                 record(connection, "request-" + type);
             } else {
@@ -315,8 +325,7 @@ public final class DefaultAccountService implements AccountService {
         UserAccount changed = switch (request.type()) {
             case ENABLE -> account.nextGeneration(access, true);
             case ASSIGN -> account.nextGeneration(access, account.enabled());
-            case RESET ->
-                account.nextGeneration(access, account.enabled()).with(invited(access, request.invitationHash()));
+            case RESET -> withoutCredentials(account, account.enabled(), invited(access, request.invitationHash()));
             case ERASE -> account.nextGeneration(access, false);
         };
         save(connection, account, changed);
@@ -324,6 +333,12 @@ public final class DefaultAccountService implements AccountService {
             accounts.clear(connection, account.personId(), RowState.ERASING);
         }
     }
+
+/** Also drops the provider link, which is a way to sign in, and the identity check, since the holder may change. */
+private static UserAccount withoutCredentials(UserAccount account, boolean enabled, Credentials invited) {
+Access old = account.access();
+return account.nextGeneration(new Access(old.organisation(), old.roles(), old.groups(), ""), enabled).with(Profile.unverified(account.profile().names())).with(invited); }
+
 
     /** Destroys the keys of erased accounts. A leader task, so that a crash cannot leave a key behind. */
     public void destroyErasedKeys() {
@@ -383,7 +398,8 @@ public final class DefaultAccountService implements AccountService {
     }
 
     private void update(Actor actor, String personId, String action, UnaryOperator<UserAccount> change) {
-        exclusively(actor, connection -> update(personId, action, change));
+        if (actor.personId().equals(personId)) { ownChanges.acquire(personId, 1); }
+exclusively(actor, connection -> update(personId, action, change));
     }
 
     private void update(String personId, String action, UnaryOperator<UserAccount> change) {

@@ -37,6 +37,9 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
         };
     }
 
+@Override protected void initIdGenerator() { super.initIdGenerator(); idGenerator = new CommandStepLimiter(idGenerator); }
+
+
     private Configuration parse() {
         super.initSqlSessionFactory();
         Configuration mappings = sqlSessionFactory.getConfiguration();

@@ -1,5 +1,6 @@
 package org.chancery.engine.login;
 
+import org.chancery.engine.authorization.WriteRateLimiter;
 import java.sql.Connection;
 import java.time.Clock;
 import java.util.List;
@@ -26,11 +27,13 @@ public final class DefaultLoginService implements LoginService {
     private final TransactionRunner transactions;
     private final SubjectKeyStore keys;
     private final Clock clock;
+private final WriteRateLimiter newPasskeys;
 
     public DefaultLoginService(TransactionRunner transactions, SubjectKeyStore keys, Clock clock) {
         this.transactions = transactions;
         this.keys = keys;
         this.clock = clock;
+this.newPasskeys = new WriteRateLimiter(clock, 3 * MAX_PASSKEYS, "user.rate-limited");
     }
 
     @Override
@@ -90,7 +93,8 @@ public final class DefaultLoginService implements LoginService {
         if (name.isBlank() || name.length() > MAX_NAME_LENGTH || name.chars().anyMatch(Character::isISOControl)) {
             throw new EngineException.NotPermitted("passkey.name", Map.of("most", MAX_NAME_LENGTH));
         }
-        new CaseKeyProvider(keys).requireNotErased(actor.personId());
+        newPasskeys.acquire(actor.personId(), 1);
+new CaseKeyProvider(keys).requireNotErased(actor.personId());
         LoginCipher cipher = LoginCipher.withKeysFor(keys, Stream.of(actor.personId()));
         Passkey passkey = new Passkey(id, actor.personId(), name, credential, clock.instant(), Optional.empty());
         transactions.execute(actor, connection -> {

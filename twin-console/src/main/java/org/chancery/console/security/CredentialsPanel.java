@@ -64,14 +64,15 @@ class CredentialsPanel extends Section {
         authenticator.removeAll();
         authenticator.add(
                 secret.isEmpty()
-                        ? confirmedAction("add-authenticator", "authenticator.add", form -> this::showSetup)
+                        ? confirmedAction("add-authenticator", "authenticator.add", form -> () -> showSetup(false))
                         : removalPanel());
     }
 
-    private void showSetup() {
+    private void showSetup(boolean replace) {
         authenticator.removeAll();
         authenticator.add(new AuthenticatorSetupForm(account, secondFactor, errors, secret -> {
-                    accounts.addAuthenticator(account.actor(), secret);
+                    if (replace) { accounts.removeAuthenticator(account.actor()); }
+accounts.addAuthenticator(account.actor(), secret);
                     showAuthenticator(secret);
                     feedback.show(MessageBanner.done(getTranslation("authenticator.added"), ""));
                 })
@@ -79,6 +80,8 @@ class CredentialsPanel extends Section {
     }
 
     private DisclosurePanel removalPanel() {
+if (secondFactor.isRequiredByRole(account)) { // without an app, anyone with the password could set one up
+return confirmedAction("replace-authenticator", "authenticator.replace", form -> () -> showSetup(true)); }
         return confirmedAction("remove-authenticator", "authenticator.remove", form -> () -> {
             accounts.removeAuthenticator(account.actor());
             showAuthenticator("");

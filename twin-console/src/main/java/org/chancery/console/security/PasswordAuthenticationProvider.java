@@ -36,7 +36,7 @@ public final class PasswordAuthenticationProvider implements AuthenticationProvi
     /** Limits concurrent password checks, because each needs a lot of memory. */
     private final Semaphore unknownClientPermits = new Semaphore(2, true);
 
-    /** Separate permits, so that users on a known network do not queue behind unknown clients. */
+    /** Separate permits, so that staff on a known network do not queue behind unknown clients. */
     private final Semaphore knownClientPermits = new Semaphore(2, true);
 
     private final Duration timeout;
@@ -135,7 +135,8 @@ public final class PasswordAuthenticationProvider implements AuthenticationProvi
 
     private UserAccount verify(String username, Optional<UserAccount> account, String password, String network) {
         throwIfBlocked(throttle.findBlock(username, network));
-        Semaphore permits = throttle.isKnown(username, network) ? knownClientPermits : unknownClientPermits;
+        boolean staff = account.filter(found -> !found.access().isCitizen()).isPresent();
+Semaphore permits = staff && throttle.isKnown(username, network) ? knownClientPermits : unknownClientPermits;
         acquire(permits);
         try {
             // Count first, so that parallel attempts cannot exceed the limit.

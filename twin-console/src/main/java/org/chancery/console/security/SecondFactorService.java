@@ -56,7 +56,9 @@ public final class SecondFactorService {
     /** Returns whether the account's password alone is not enough, because of its roles or by the user's choice. */
     boolean isNeeded(UserAccount account) {
         return !account.credentials().totpSecret().isEmpty()
-                || !Collections.disjoint(requiredFor, account.access().roles());
+                || isRequiredByRole(account); }
+
+boolean isRequiredByRole(UserAccount account) { return !Collections.disjoint(requiredFor, account.access().roles());
     }
 
     Instant now() {

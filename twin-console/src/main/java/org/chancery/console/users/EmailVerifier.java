@@ -27,7 +27,10 @@ public final class EmailVerifier {
     static final int MAX_PER_ADDRESS = 5;
     static final int MAX_PER_NETWORK = 30;
 
-    private static final SecureRandom RANDOM = new SecureRandom();
+    /** Each use of a confirmed address may cost a password hash. */
+private static final int MAX_USES = 20;
+
+private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Optional<MailChannel> mail;
     private final MessageBundles texts;
@@ -48,6 +51,7 @@ public final class EmailVerifier {
         private final String code = String.valueOf(RANDOM.nextInt(10_000_000, 100_000_000));
         private Instant expiresAt = clock.instant().plus(VALIDITY);
         private int guesses;
+private int uses;
         private boolean confirmed;
 
         private EmailChallenge(String address) {
@@ -69,7 +73,7 @@ public final class EmailVerifier {
 
         /** @throws EngineException.InvalidInput unless the address was confirmed in the last ten minutes */
         String confirmedAddress() {
-            require(confirmed && clock.instant().isBefore(expiresAt), "code", "email.code-expired");
+            require(confirmed && ++uses <= MAX_USES && clock.instant().isBefore(expiresAt), "code", "email.code-expired");
             return address;
         }
     }

@@ -215,8 +215,7 @@ return new DisclosurePanel("reset", t("users.reset"), new Paragraph(t("users.res
             String requester = names.name(request.requestedBy(), getLocale()).orElse(t("person.someone"));
             content.add(MessageBanner.note(
                     t("users.request." + request.type(), requester, name(account), account.username()),
-                    describe(request.access()),
-                    buttons));
+                    describe(request.access()), Widgets.muted(t("users.request.check")), buttons));
         });
     }
 

@@ -27,7 +27,8 @@ class MqttFuzzTest implements FuzzHarness.FuzzTarget {
         try {
             int half = input.length / 2;
             frames.writeInbound(
-                    Unpooled.wrappedBuffer(input, 0, half), Unpooled.wrappedBuffer(input, half, input.length - half));
+                    Unpooled.wrappedBuffer(input, 0, half));
+frames.writeInbound(Unpooled.wrappedBuffer(input, half, input.length - half));
             boolean decoded = true;
             while (decoded && !frames.inboundMessages().isEmpty()) {
                 packets.writeInbound(frames.<ByteBuf>readInbound());
