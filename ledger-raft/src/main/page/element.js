@@ -1,6 +1,7 @@
 import { base64url, bytesOf, textOf } from './bytes.js';
 import { isPage, verifyPage } from './proof-page.js';
 import { CaseReport } from './case-report.js';
+import { caveats, requireWitnesses } from './caveats.js';
 import { isCertificate, verifyCertificates } from './certificate.js';
 import { CertificateReport } from './certificate-report.js';
 import { knownZone, make, notice, messageFormatter } from './dom.js';
@@ -61,7 +62,7 @@ export class ChanceryVerify extends HTMLElement {
 
   keyBox() {
     const { say } = this;
-    this.key = make('textarea', { id: 'log-key', rows: 2, spellcheck: false });
+    this.key = make('textarea', { id: 'log-key', rows: 6, spellcheck: false });
     this.key.addEventListener('change', () => this.check());
     return make('details', { className: 'key-box' }, [
       make('summary', { textContent: say('key.title') }),
@@ -138,7 +139,8 @@ export class ChanceryVerify extends HTMLElement {
     }
     const alone = [];
     for (const { bytes } of files) {
-      alone.push(isPage(bytes) ? await verifyPage(bytes, trust, this.shells) : await verify(bytes, trust));
+      const found = isPage(bytes) ? await verifyPage(bytes, trust, this.shells) : await verify(bytes, trust);
+      alone.push(requireWitnesses(found, trust));
     }
     const answers = alone.map((each) => this.later(applyLaterStatuses(each, alone), trust));
     const held = (await Promise.all(answers)).map((answer, i) => ({ ...answer, name: files[i].name }));
@@ -162,8 +164,8 @@ export class ChanceryVerify extends HTMLElement {
   tell(run, { found, hint, name, printed }, trust) {
     const { say, report } = this;
     const words = report.words(found);
-    const conditions = [];
-    if (found.verdict === 'valid' && this.key.value === this.fetchedKey) conditions.push(say('valid.address'));
+    const conditions = caveats(found, trust, report);
+    if (found.receipt) conditions.push(say(this.key.value === this.fetchedKey ? 'valid.address' : 'valid.own'));
     if (printed && found.receipt) conditions.push(say('lookup.proves'));
     words.append(...conditions.map((textContent) => make('p', { textContent })));
     const file = [...this.about(name), ...(hint ? [make('p', { className: 'hint later', textContent: hint })] : [])];
@@ -247,7 +249,7 @@ export class ChanceryVerify extends HTMLElement {
       this.show(run, notice('problem', say('lookup.failed'), say('lookup.failed.text')));
       return;
     }
-    const found = await verify(bytesOf(text), trust);
+    const found = requireWitnesses(await verify(bytesOf(text), trust), trust);
     if (found.verdict === 'valid' && base64url(found.leaf.slice(0, 16)) !== hash) {
       this.show(run, notice('problem', say('lookup.other', entry), say('lookup.other.text')));
       return;

@@ -2,9 +2,11 @@ import encodeQR from 'qr';
 import { base64url, bytesOf, textOf } from './bytes.js';
 import { verifyCase } from './proof-page.js';
 import { CaseReport } from './case-report.js';
+import { caveats, requireWitnesses } from './caveats.js';
 import { knownZone, make, notice, messageFormatter } from './dom.js';
 import { isOfficers } from './key-authorization.js';
 import { isHistory, buildTrust } from './key-history.js';
+import { isPolicy } from './policy.js';
 import { lastStated } from './receipt.js';
 import { Report } from './report.js';
 import { parseCase } from './proof-page.js';
@@ -29,12 +31,13 @@ export class CasePage {
     document.title = say('page.title');
     const report = new Report(say, language === 'en' ? 'en-GB' : 'zh-CN', this.zone);
     const trust = await buildTrust(this.trusted, this.history, this.officers);
-    const found = trust ? await verifyCase(block, trust) : undefined;
+    const found = trust ? requireWitnesses(await verifyCase(block, trust), trust) : undefined;
     const words = found ? report.words(found) : notice('problem', say('nokey'), say('nokey.page'));
     const head = make('header', {}, [make('h1', { textContent: say('page.title') }), this.switches(say)]);
     const nodes = [head, words, ...(found ? report.whichRecord(found) : [])];
     if (found?.verdict === 'valid') {
-      if (this.trusted === found.data.key) words.append(make('p', { textContent: say('valid.condition') }));
+      const source = say(this.trusted.trim() === found.data.key.trim() ? 'valid.condition' : 'valid.own');
+      words.append(...[...caveats(found, trust, report), source].map((textContent) => make('p', { textContent })));
       const caseReport = new CaseReport(found, report, language);
       nodes.push(...caseReport.body(), this.address(say, found), caseReport.entries());
     }
@@ -56,7 +59,7 @@ export class CasePage {
   }
 
   keyBox(say) {
-    const key = make('textarea', { id: 'log-key', rows: 3, spellcheck: false, value: this.trusted });
+    const key = make('textarea', { id: 'log-key', rows: 6, spellcheck: false, value: this.trusted });
     key.addEventListener('change', () => {
       this.trusted = key.value.trim();
       this.show();
@@ -75,7 +78,7 @@ export class CasePage {
     ]);
   }
 
-  /** Accepts a newer key history and an officers file, since the page cannot contact a server. */
+  /** Accepts a policy, a newer key history and an officers file, since the page cannot contact a server. */
   async take(files) {
     const taken = [];
     const passed = [];
@@ -83,8 +86,9 @@ export class CasePage {
       const text = textOf(new Uint8Array(await file.arrayBuffer()));
       const history = text !== undefined && isHistory(bytesOf(text));
       if (history) this.history = text;
+      else if (isPolicy(text)) this.trusted = text;
       else if (isOfficers(text)) this.officers = text;
-      (history || isOfficers(text) ? taken : passed).push(file.name);
+      (history || isPolicy(text) || isOfficers(text) ? taken : passed).push(file.name);
     }
     Object.assign(this, { taken: taken.join(', '), passed: passed.join(', ') });
     await this.show();

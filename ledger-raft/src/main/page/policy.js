@@ -62,6 +62,9 @@ export async function parseTrust(text) {
   return quorums === 1 && trust.logs.length > 0 ? trust : undefined;
 }
 
+/** Whether a text looks like a witness policy. */
+export const isPolicy = (text) => /^log[ \t]/m.test(text ?? '') && /^quorum[ \t]/m.test(text);
+
 /** Whether this is a valid witness URL, by the rule of WitnessPolicyParser. */
 function isWitnessUrl(address) {
   try {

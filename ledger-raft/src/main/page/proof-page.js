@@ -84,7 +84,8 @@ export async function verifyCase(block, given) {
   }
   const subject = oneCase(steps);
   if (!subject) return altered('RECORDS');
-  if (!(await isSigner(data.key, steps[0]))) return altered('KEY');
+  const logKey = data.key.startsWith('log ') ? data.key.split(/[ \n]/)[1] : data.key;
+  if (!(await isSigner(logKey, steps[0]))) return altered('KEY');
   const model = await modelOf(data, steps, trust);
   if (model.verdict) return model;
   const asOf = steps.map((step) => step.receipt.checkpoint.time).reduce((a, b) => (Date.parse(a) < Date.parse(b) ? a : b));

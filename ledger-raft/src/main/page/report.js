@@ -71,6 +71,7 @@ export class Report {
         return notice('problem', say('unordered'), text, this.orderers(found.doubt.authority));
       }
       case 'unwitnessed':
+        if (found.missing.length === 0) return notice('problem', say('unwitnessed'), say('unwitnessed.no-quorum'));
         return notice('problem', say('unwitnessed'), say('unwitnessed.text', found.missing.join(', ')));
       default:
         return notice('problem', say('malformed'), say('malformed.text', String(found.line), say(`flaw.${found.flaw}`)));

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 class DistributionIT {
 
     private static final Path JDK = Path.of(System.getProperty("java.home"));
-    private static final String JRE_MODULES = "java\\.se|jdk\\.(charsets|crypto\\..*|httpserver|localedata|management"
+    private static final String POLICY = "data/witnesses.policy";
+private static final String JRE_MODULES = "java\\.se|jdk\\.(charsets|crypto\\..*|httpserver|localedata|management"
             + "|naming\\.dns|net|security\\.auth|unsupported|zipfs)";
 
     @TempDir
@@ -56,12 +57,12 @@ class DistributionIT {
         String receipt = receiptFromNewNode(chancery);
         Files.writeString(directory.resolve("valid"), receipt);
         Files.writeString(directory.resolve("altered"), receipt.replaceFirst("\"v\":", "\"w\":"));
-        assertThat(run(0, chancery, "verify", "valid"))
+        assertThat(run(0, chancery, "verify", "valid", "--policy", POLICY))
                 .startsWith("VALID")
-                .isEqualTo(run(0, java, "-jar", verifier, "valid"));
-        assertThat(run(1, chancery, "verify", "altered"))
+                .isEqualTo(run(0, java, "-jar", verifier, "valid", "--policy", POLICY));
+        assertThat(run(1, chancery, "verify", "altered", "--policy", POLICY))
                 .startsWith("ALTERED")
-                .isEqualTo(run(1, java, "-jar", verifier, "altered"));
+                .isEqualTo(run(1, java, "-jar", verifier, "altered", "--policy", POLICY));
     }
 
     private static String jreModules() {

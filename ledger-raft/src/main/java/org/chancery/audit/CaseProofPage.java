@@ -32,11 +32,12 @@ public record CaseProofPage(List<Receipt> receipts, Optional<Receipt> deployment
      * Renders the page.
      *
      * @param url URL of the public verification page, encoded in the QR code: http or https, at most 200 characters
-     * @param key verifier key of the log
+     * @param policy the witness policy, with the signing key in its first line. Given only a verifier key, the page
+     *     reports itself as not witnessed until the reader supplies a policy.
      * @param zone time zone for displayed times
      */
-    public String html(String url, String key, ZoneId zone) {
-        return html(url, key, EMPTY_HISTORY, zone);
+    public String html(String url, String policy, ZoneId zone) {
+        return html(url, policy, EMPTY_HISTORY, zone);
     }
 
     /**
@@ -45,12 +46,12 @@ public record CaseProofPage(List<Receipt> receipts, Optional<Receipt> deployment
      * @param history current content of {@code log.keys}, which lets readers who trust an earlier key verify the page
      * @throws LedgerException.Unavailable if the history is malformed
      */
-    public String html(String url, String key, String history, ZoneId zone) {
+    public String html(String url, String policy, String history, ZoneId zone) {
         List<String> texts = receipts.stream().map(Receipt::text).toList();
         String deployed = deployment.map(Receipt::text).orElse("");
         try {
             KeyHistory keys = KeyHistory.parse(history);
-            return new ProofPageData(url, key, texts, deployed, new TreeMap<>(files), keys, zone.getId()).render();
+            return new ProofPageData(url, policy, texts, deployed, new TreeMap<>(files), keys, zone.getId()).render();
         } catch (MalformedTextException e) {
             throw new LedgerException.Unavailable(
                     "log.keys is damaged (line " + e.line() + "): restore it or move it away", e);

@@ -78,7 +78,7 @@ public final class CaseProofVerifier {
         if (subject.isEmpty()) {
             return new ReceiptVerdict.Altered(ReceiptVerdict.Part.RECORDS);
         }
-        if (!receipts.isSigner(page.receipts().getFirst(), page.key())) {
+        if (!receipts.isSigner(page.receipts().getFirst(), page.logKey())) {
             return new ReceiptVerdict.Altered(ReceiptVerdict.Part.KEY);
         }
         Instant asOf = records.stream()

@@ -1,5 +1,6 @@
 package org.chancery.audit;
 
+import org.chancery.ledger.verify.WitnessPolicy;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -18,9 +19,9 @@ record FileVerdict(Path name, byte[] bytes, ReceiptVerdict individualVerdict, Re
     record InputFile(Path name, byte[] bytes) {}
 
     /** Verifies the files and returns the one to report: a failing one if there is any, otherwise the first. */
-    static FileVerdict of(List<InputFile> files, CaseProofVerifier verifier) {
+    static FileVerdict of(List<InputFile> files, CaseProofVerifier verifier, WitnessPolicy policy) {
         List<ReceiptVerdict> individual =
-                files.stream().map(file -> verifier.verify(file.bytes())).toList();
+                files.stream().map(file -> requireWitnesses(verifier.verify(file.bytes()), policy)).toList();
         List<ReceiptVerdict.Valid> records =
                 individual.stream().flatMap(FileVerdict::records).toList();
         return Stream.iterate(0, i -> i < files.size(), i -> i + 1)
@@ -32,6 +33,22 @@ record FileVerdict(Path name, byte[] bytes, ReceiptVerdict individualVerdict, Re
                 .min(Comparator.comparingInt(FileVerdict::rank))
                 .orElseThrow();
     }
+
+
+    /** Every member has the log key, so its signature alone never makes a file valid (I4). */
+    private static ReceiptVerdict requireWitnesses(ReceiptVerdict verdict, WitnessPolicy policy) {
+        return policy.requiresWitnesses() || signedRecords(verdict).isEmpty() ? verdict : new ReceiptVerdict.NotWitnessed(List.of());
+    }
+
+    /** Returns the records that a checkpoint covers directly; none unless the file is authentic. */
+    static List<ReceiptVerdict.Valid> signedRecords(ReceiptVerdict verdict) {
+        return switch (verdict) {
+            case ReceiptVerdict.Anchored side -> List.of(side.anchor());
+            case ReceiptVerdict.Measured measured -> List.of(measured.entry().anchor());
+            default -> records(verdict).toList();
+        };
+    }
+
 
     /** Returns the proven records. All of a page's count, since they may also update other cases. */
     private static Stream<ReceiptVerdict.Valid> records(ReceiptVerdict verdict) {

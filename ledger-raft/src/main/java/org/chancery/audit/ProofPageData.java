@@ -25,7 +25,7 @@ import org.chancery.ledger.verify.StrictJson;
  * for each program version.
  *
  * @param address URL of the issuer's {@code /verify}; not part of any proof
- * @param key verifier key of the signing log
+ * @param key the log's witness policy, or only its verifier key; trusted only by the page's own script
  * @param receipts receipt texts of the case's records, in log order
  * @param deployment receipt of the record that deployed the model; empty if the page has no files
  * @param files files of that deployment, by name
@@ -67,6 +67,13 @@ public record ProofPageData(
         String start = new String(file, 0, Math.min(file.length, 100), StandardCharsets.UTF_8);
         return start.stripLeading().regionMatches(true, 0, "<!doctype html>", 0, 15);
     }
+
+
+    /** Returns the key that the page names as its signer: that of the policy's first line. */
+    String logKey() {
+        return key.startsWith("log ") ? key.split("[ \n]", 3)[1] : key;
+    }
+
 
     static Parsed parse(byte[] file) throws MalformedTextException {
         String text = CanonicalParser.utf8(file).orElseThrow(ProofPageData::notAPage);

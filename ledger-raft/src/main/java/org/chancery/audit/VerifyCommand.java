@@ -38,21 +38,16 @@ import org.chancery.ledger.verify.WitnessPolicy;
 
 /**
  * Verifies a receipt, a case's proof page or its certificates offline; also the standalone verifier's main class.
- * Several files are cross-checked, since a later record can supersede a case's status. By default it trusts the keys in
- * {@code ./data/log.vkey}: one per line, ignoring empty lines and lines starting with {@code #}.
+ * Several files are cross-checked, since a later record can supersede a case's status. It trusts only what its options
+ * name, and a receipt is valid only under a policy with a witness quorum.
  *
- * <p>Certificates are verified against a certification policy, by default {@code ./data/certification.policy};
+ * <p>Certificates are verified against a certification policy;
  * {@code --model} gives a BPMN file for element names. Conformance statements are handled by
  * {@link VerifyStatementCommand}.
  *
  * <p>Exit codes: 0 valid; 1 not valid; 2 could not be checked.
  */
 public final class VerifyCommand {
-
-    /** The location of a node's certification policy. */
-    static final Path DEFAULT_POLICY = Path.of("data", "certification.policy");
-
-    private static final Path DEFAULT_KEYS = Path.of("data", "log.vkey");
     /** The office's time zone, as in the console; used unless the page or the user specifies another. */
     private static final ZoneId DEFAULT_ZONE = ZoneId.of("Asia/Shanghai");
 
@@ -155,8 +150,10 @@ public final class VerifyCommand {
         }
         VerifierTrust trust = buildTrust(directory, request);
         ReceiptVerifier verifier = new ReceiptVerifier(trust);
-        FileVerdict file = FileVerdict.of(files, new CaseProofVerifier(verifier));
+        FileVerdict file = FileVerdict.of(files, new CaseProofVerifier(verifier), trust.policy());
         out.println(messages.verdict(file.verdict()));
+        new VerdictCaveats(FileVerdict.signedRecords(file.individualVerdict()), trust.policy(), messages).lines().forEach(out::println);
+        out.println(messages.format("trust", request.trustAnchor(directory)));
         if (files.size() > 1) {
             out.println(messages.format("file", file.name()));
         }
@@ -231,11 +228,12 @@ public final class VerifyCommand {
                 || request.files().size() > 1) {
             throw new CannotVerifyException("error.certificate", "");
         }
-        Optional<Path> policyFile = request.policy().or(() -> Optional.of(DEFAULT_POLICY));
-        CertificationPolicy policy = load(directory, policyFile, CertificationPolicy::parse, "error.sealing")
-                .orElseThrow();
-        return new VerifyCertificateCommand(messages, out, request.zone().orElse(DEFAULT_ZONE))
+        CertificationPolicy policy = load(directory, request.policy(), CertificationPolicy::parse, "error.sealing")
+                .orElseThrow(() -> new CannotVerifyException("error.trust", "--policy", "certification.policy"));
+        boolean certified = new VerifyCertificateCommand(messages, out, request.zone().orElse(DEFAULT_ZONE))
                 .check(file, policy, loadModel(directory, request));
+        printHeading("trust", request.trustAnchor(directory));
+        return certified;
     }
 
     static ModelElementNames loadModel(Path directory, VerifyOptions request) throws CannotVerifyException {
@@ -359,7 +357,7 @@ public final class VerifyCommand {
         }
     }
 
-    /** Returns the explicit keys, else the policy's log keys, else the local node's. */
+    /** Returns the explicit keys, else the policy's log keys. */
     private static List<VerifierKey> loadKeys(Path directory, VerifyOptions request, Optional<WitnessPolicy> policy)
             throws CannotVerifyException {
         List<VerifierKey> logs = policy.stream()
@@ -375,13 +373,11 @@ public final class VerifyCommand {
         if (request.key().isPresent()) {
             return List.of(parseKey(request.key().get()));
         }
-        Path file = directory.resolve(request.keyFile().orElse(DEFAULT_KEYS));
+        Path file = directory.resolve(request.keyFile().orElseThrow(() -> new CannotVerifyException("error.trust", "--policy", "log.policy")));
         List<VerifierKey> keys = new ArrayList<>();
-        if (Files.exists(file) || request.keyFile().isPresent()) {
-            for (String line : new String(read(file), StandardCharsets.UTF_8).split("\\R")) {
-                if (!line.isBlank() && !line.startsWith("#")) {
-                    keys.add(parseKey(line.strip()));
-                }
+        for (String line : new String(read(file), StandardCharsets.UTF_8).split("\\R")) {
+            if (!line.isBlank() && !line.startsWith("#")) {
+                keys.add(parseKey(line.strip()));
             }
         }
         if (keys.isEmpty()) {

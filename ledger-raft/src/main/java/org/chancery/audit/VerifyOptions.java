@@ -1,5 +1,7 @@
 package org.chancery.audit;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.EnumSet;
@@ -64,5 +66,17 @@ record VerifyOptions(
                 value.apply(VerifyOption.MODEL).map(Path::of),
                 value.apply(VerifyOption.FINDINGS).map(Path::of),
                 entry.map(CanonicalParser::number).orElseGet(OptionalLong::empty));
+    }
+
+
+
+    /** Lists the options that say whom to trust, with absolute paths. */
+    String trustAnchor(Path directory) {
+        return Stream.of(
+                        policy.map(file -> "--policy " + directory.resolve(file).toAbsolutePath()),
+                        keyFile.map(file -> "--key-file " + directory.resolve(file).toAbsolutePath()),
+                        key.map("--key "::concat))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(", "));
     }
 }

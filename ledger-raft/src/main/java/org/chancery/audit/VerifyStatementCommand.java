@@ -25,8 +25,8 @@ import org.chancery.ledger.verify.VerifierKey;
 
 /**
  * {@code verify STATEMENT [--findings LIST] [--entry N] [--key VKEY | --key-file FILE] [--model FILE]}: verifies a
- * witness's conformance statement offline. {@code --model} gives a BPMN file for element names. By default it trusts
- * the keys in {@code ./data/certification.policy}; see {@link ConformanceKeyParser}.
+ * witness's conformance statement offline. {@code --model} gives a BPMN file for element names. For the key file,
+ * see {@link ConformanceKeyParser}.
  *
  * <p>Exit codes: 0 authentic, with no findings (for the zero-based entry N); 1 not authentic, or entry N is not
  * covered; 2 could not be checked; 3 authentic, with deviations or unchecked entries.
@@ -78,11 +78,14 @@ final class VerifyStatementCommand {
         }
         ModelElementNames model = VerifyCommand.loadModel(directory, request);
         Outcome outcome = new ConformanceStatementVerifier(trusted).verify(statement, list);
+        int exitCode = NOT_VALID;
         if (outcome instanceof Outcome.Genuine genuine) {
-            return printResult(genuine, request.entry(), model);
+            exitCode = printResult(genuine, request.entry(), model);
+        } else {
+            out.println(rejectionMessage(outcome));
         }
-        out.println(rejectionMessage(outcome));
-        return NOT_VALID;
+        out.println(messages.format("trust", request.trustAnchor(directory)));
+        return exitCode;
     }
 
     private String rejectionMessage(Outcome outcome) {
@@ -166,10 +169,7 @@ final class VerifyStatementCommand {
         if (request.key().isPresent()) {
             return List.of(VerifyCommand.parseKey(request.key().get()));
         }
-        Path file = directory.resolve(request.keyFile().orElse(VerifyCommand.DEFAULT_POLICY));
-        if (!Files.exists(file) && request.keyFile().isEmpty()) {
-            throw new CannotVerifyException("statement.keys", file);
-        }
+        Path file = directory.resolve(request.keyFile().orElseThrow(() -> new CannotVerifyException("error.trust", "--key-file", "certification.policy")));
         List<VerifierKey> keys;
         try {
             keys = ConformanceKeyParser.parse(

@@ -100,7 +100,11 @@ public interface Ledger extends TileReader, AutoCloseable {
      */
     Checkpoint publishedCheckpoint();
 
-    /** Returns a leaf's receipt under the latest checkpoint; waits a few seconds for one that covers it. */
+    /**
+     * Returns a leaf's receipt under the latest checkpoint that meets the witness policy; waits a few seconds for one.
+     *
+     * @throws LedgerException.Unavailable if there is none yet; the call can be retried
+     */
     Receipt receipt(long index);
 
     /** Returns the cipher that encrypts and decrypts private parts with the group key. */

@@ -1,5 +1,6 @@
 package org.chancery.audit;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -61,9 +62,20 @@ class VerifyCommandTest {
                         locale,
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8))
-                .run(directory, List.of(arguments));
+                .run(directory, withTrust(arguments));
         return new Output(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
+
+
+    /** Adds the key file and a witness policy, unless the test gives its own. */
+    private List<String> withTrust(String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
+        if (!all.contains("--key") && !all.contains("--key-file")) {
+            all.addAll(List.of("--key-file", "data/log.vkey"));
+        }
+        return all.contains("--policy") ? all : ReceiptFixture.WITNESS.cosignFiles(directory, all);
+    }
+
 
     @Test
     void receiptOfAnErasureReadsAsItsCertificate() throws IOException {
@@ -174,7 +186,7 @@ class VerifyCommandTest {
         byte[] keyReceipt = log.receipt(20, next.sign(log.store.head(), ReceiptFixture.SIGNED));
         Files.writeString(
                 directory.resolve("log.keys"),
-                new KeyHistory(List.of(new String(keyReceipt, StandardCharsets.UTF_8))).text());
+                new KeyHistory(List.of(ReceiptFixture.WITNESS.cosignOnce(new String(keyReceipt, StandardCharsets.UTF_8)))).text());
         Files.writeString(directory.resolve("data/log.vkey"), next.verifierKey().text() + "\n");
         Output output = run(Locale.ENGLISH, "r.receipt", "--keys", "log.keys");
         assertThat(output.out)
@@ -199,7 +211,7 @@ class VerifyCommandTest {
                 added, KeyChangeRecordFixture.approvals(ReceiptFixture.ORIGIN, added, clerk));
         log.store.append(new UUID(9, 9), 3, 20, record.getBytes(StandardCharsets.UTF_8), new byte[0]);
         String keyReceipt = new String(log.receipt(20), StandardCharsets.UTF_8);
-        Files.writeString(directory.resolve("log.keys"), new KeyHistory(List.of(keyReceipt)).text());
+        Files.writeString(directory.resolve("log.keys"), new KeyHistory(List.of(ReceiptFixture.WITNESS.cosignOnce(keyReceipt))).text());
         Files.write(directory.resolve("n.receipt"), log.receipt(3, next.sign(log.store.head(), ReceiptFixture.SIGNED)));
         Files.writeString(
                 directory.resolve("officers.vkey"),
@@ -253,7 +265,7 @@ class VerifyCommandTest {
                 .contains("Usage");
         assertThat(run(Locale.ENGLISH, "missing.receipt").err).contains("missing.receipt cannot be read");
         assertThat(run(Locale.ENGLISH, "r.receipt", "--key", "nonsense").err).contains("nonsense");
-        Files.delete(directory.resolve("data/log.vkey"));
+        Files.writeString(directory.resolve("data/log.vkey"), "# none");
         Output output = run(Locale.ENGLISH, "r.receipt");
         assertThat(output.err)
                 .contains("no trusted key in")
@@ -284,7 +296,7 @@ class VerifyCommandTest {
             }
         };
         int code = new VerifyCommand(Locale.ENGLISH, broken, new PrintStream(err, true, StandardCharsets.UTF_8))
-                .run(directory, List.of("r.receipt"));
+                .run(directory, withTrust("r.receipt"));
         assertThat(code).isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .startsWith("This could not be checked")

@@ -1,5 +1,6 @@
 package org.chancery.audit;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -42,7 +43,11 @@ class VerifyStatementCommandTest {
     private Output run(Locale locale, String... arguments) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         PrintStream both = new PrintStream(text, true, StandardCharsets.UTF_8);
-        int code = new VerifyCommand(locale, both, both).run(directory, List.of(arguments));
+        List<String> all = new ArrayList<>(List.of(arguments));
+if (!all.contains("--key") && !all.contains("--key-file")) {
+all.addAll(List.of("--key-file", "data/certification.policy"));
+}
+int code = new VerifyCommand(locale, both, both).run(directory, all);
         return new Output(code, text.toString(StandardCharsets.UTF_8));
     }
 
@@ -137,7 +142,7 @@ class VerifyStatementCommandTest {
         Files.writeString(
                 directory.resolve("keys"), "# mine\n\n" + signer.verifierKey().text() + "\nnonsense\n");
         assertThat(run(Locale.ENGLISH, "lawful", "--key-file", "keys").text).contains("see its line 4");
-        Files.delete(directory.resolve("data/certification.policy"));
+        Files.writeString(directory.resolve("data/certification.policy"), "# none");
         assertThat(run(Locale.ENGLISH, "lawful").text).contains("No checker is trusted yet");
         assertThat(run(Locale.ENGLISH, "lawful").code).isEqualTo(2);
     }

@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.console.api.LogKeyFile;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,7 +35,6 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -420,10 +420,10 @@ class MaliciousLeaderIT {
     }
 
     private void assertProofPageShowsDeviation(Page page, String number) throws Exception {
-        String key = console.bean(LedgerNode.class).verifierKey();
+        String policy = console.bean(LogKeyFile.class).policy();
         String html = engine.cases()
                 .proofPage(auditor, number)
-                .html("https://permits.example/verify", key, ZoneId.of("Asia/Shanghai"));
+                .html("https://permits.example/verify", policy, ZoneId.of("Asia/Shanghai"));
         page.navigate(
                 Files.writeString(data.resolve("recorded.html"), html).toUri().toString());
         page.locator("[data-verdict=done]").waitFor();

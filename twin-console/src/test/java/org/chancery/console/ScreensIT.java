@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import org.chancery.console.api.LogKeyFile;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -120,9 +121,15 @@ class ScreensIT {
         page.locator("#receipt-file").setInputFiles(file);
         page.locator("[data-verdict=done]").waitFor();
         screens.check(page, "verify-valid", language);
+page.locator("[data-verdict=done]").getByText(language.equals("en") ? "not independent" : "不独立").waitFor();
+String logSignatureOnly = receipt.text().replaceAll("— \\S+/witness-.*\n", "");
+page.locator("#receipt-file").setInputFiles(Files.writeString(data.resolve("bare.receipt"), logSignatureOnly));
+page.getByText(language.equals("en") ? "Not witnessed" : "见证不足").waitFor();
+screens.check(page, "verify-unwitnessed", language);
         Path forged =
                 Files.writeString(data.resolve("forged.receipt"), receipt.text().replaceFirst("\"v\":\\d", "\"v\":9"));
         page.locator("#receipt-file").setInputFiles(forged);
+page.getByText("forged.receipt").waitFor();
         page.locator("[data-verdict=problem]").waitFor();
         screens.check(page, "verify-altered", language);
         page.locator(".key-box summary").click();
@@ -140,9 +147,9 @@ class ScreensIT {
         CaseProofPage whole = console.bean(Engine.class)
                 .cases()
                 .proofPage(RegistrationCaseFixture.actor(console, "founder"), openCase.number());
-        String key = console.bean(LedgerNode.class).verifierKey();
+        String policy = console.bean(LogKeyFile.class).policy();
         Path file =
-                Files.writeString(data.resolve("case.html"), whole.html("https://permits.example/verify", key, ZONE));
+                Files.writeString(data.resolve("case.html"), whole.html("https://permits.example/verify", policy, ZONE));
         page.navigate(file.toUri().toString());
         page.locator("[data-verdict=done]").waitFor();
         screens.check(page, "page-valid", language);
@@ -156,12 +163,29 @@ class ScreensIT {
         page.locator("[data-verdict=problem]").waitFor();
         screens.check(page, "page-unknown", language);
         CaseProofPage changed = new CaseProofPage(whole.receipts().reversed(), whole.deployment(), whole.files());
-        Files.writeString(file, changed.html("https://permits.example/verify", key, ZONE));
+        Files.writeString(file, changed.html("https://permits.example/verify", policy, ZONE));
         page.reload();
         page.locator("[data-verdict=problem]").waitFor();
         screens.check(page, "page-altered", language);
         assertNoPageProblems();
     }
+
+
+    @ParameterizedTest
+    @ValueSource(strings = {"zh-CN", "en"})
+    void receiptThatIsNotWitnessedYetCanBeDownloadedLater(String language) throws Exception {
+        Page page = openPage("founder", language);
+        page.navigate("cases/" + openCase.number());
+        Locator link = page.locator("a[href^='receipts/" + openCase.number() + "/']:visible").first();
+        link.waitFor();
+        page.evaluate("() => { const real = fetch; fetch = async () => { fetch = real; return { status: 503 }; }; }");
+        link.click();
+        page.locator(".receipt-pending").waitFor();
+        screens.check(page, "receipt-pending", language);
+        assertThat(page.waitForDownload(link::click).path()).content().startsWith("chancery receipt");
+        assertThat(page.locator(".receipt-pending").count()).isZero();
+    }
+
 
     private static long lastLeaf() {
         return console.bean(Engine.class)

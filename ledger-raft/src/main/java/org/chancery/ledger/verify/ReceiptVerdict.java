@@ -81,7 +81,7 @@ public sealed interface ReceiptVerdict {
     /** Signed by an untrusted key; nothing else was verified. */
     record UnknownSigner(String name) implements ReceiptVerdict {}
 
-    /** Signed by the log, but the witness policy is not met: the listed witnesses are missing. */
+    /** Signed by the log, but the listed witnesses are missing. The list is empty if no quorum was given at all. */
     record NotWitnessed(List<String> missing) implements ReceiptVerdict {}
 
     /** Signed by the log, but no trusted key signed with the listed required algorithms. */

@@ -11,7 +11,7 @@ public final class ReceiptVerifier {
 
     private final VerifierTrust trust;
 
-    /** Trusts these logs, without requiring or checking cosignatures. */
+    /** Checks only the logs' own signatures, which any member can make. Never show the result as a verdict (I4). */
     public ReceiptVerifier(List<VerifierKey> logs) {
         this(VerifierTrust.of(logs));
     }

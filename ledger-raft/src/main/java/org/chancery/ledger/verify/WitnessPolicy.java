@@ -113,6 +113,21 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
         return new WitnessPolicy(List.of(), witnesses, new Quorum.Threshold(needed, members));
     }
 
+
+    /** Returns whether the quorum is other than {@code none}. */
+    public boolean requiresWitnesses() {
+        return !(quorum instanceof Quorum.None);
+    }
+
+    /** Returns whether these cosignatures meet the quorum. The caller must already have verified them. */
+    public boolean isMetBy(List<SignedNote.Signature> verified) {
+        Map<String, Instant> signed = witnesses.stream()
+                .filter(witness -> verified.stream().anyMatch(witness.key()::matches))
+                .collect(Collectors.toMap(Witness::label, witness -> Instant.EPOCH));
+        return quorum.metSince(signed).isPresent();
+    }
+
+
     /** Evaluates a checkpoint's cosignatures, without checking the log's own signature. */
     public Evaluation evaluate(SignedNote checkpoint) {
         Map<String, Instant> signed = new TreeMap<>();

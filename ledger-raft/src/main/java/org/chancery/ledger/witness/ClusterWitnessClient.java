@@ -1,5 +1,10 @@
 package org.chancery.ledger.witness;
 
+import org.chancery.ledger.TreeHead;
+import java.util.concurrent.locks.LockSupport;
+import org.chancery.ledger.verify.MalformedTextException;
+import java.util.function.Function;
+import org.chancery.ledger.log.LogStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,10 +29,15 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
     private static final String OK = "200\n";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+    /** A follower learns of a commit shortly after the leader has signed it. */
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(1);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
     /** Exposes the local witness to the other nodes. */
-    static void serve(ClusterMessaging messaging, Witness witness) {
+    static void serve(ClusterMessaging messaging, Witness witness, Function<String, LogStore> replicas) {
         WitnessResources files = new WitnessResources(witness);
-        messaging.registerHandler(TOPIC, body -> handle(witness, body).getBytes(StandardCharsets.UTF_8));
+        messaging.registerHandler(TOPIC, body -> encode(cosignIfCommitted(witness, body, replicas)).getBytes(StandardCharsets.UTF_8));
         messaging.registerHandler(
                 FILE_TOPIC,
                 path -> files.read(new String(path, StandardCharsets.UTF_8))
@@ -36,8 +46,40 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
                         .getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String handle(Witness witness, byte[] body) {
-        return switch (witness.addCheckpoint(body)) {
+
+    /**
+     * Cosigns only trees that this node holds itself. Consistency is not enough: every member has the log key, and
+     * could append a forged record to its own copy of the log (I4).
+     */
+    private static AddCheckpointResponse cosignIfCommitted(Witness witness, byte[] body, Function<String, LogStore> replicas) {
+        try {
+            AddCheckpointRequest request = AddCheckpointRequest.parse(body);
+            String origin = request.checkpoint().origin();
+            Optional<AddCheckpointResponse.Reason> unsigned = witness.checkSignature(origin, request.note());
+            if (unsigned.isPresent()) {
+                return new AddCheckpointResponse.Rejected(unsigned.get());
+            }
+            // The witness itself rejects a second root for a size that it has cosigned, and keeps the evidence.
+            boolean splitView = witness.cosignedHead(origin).filter(last -> CheckpointValidator.isSplitView(request.head(), last)).isPresent();
+            return splitView || awaitCommitted(request.head(), replicas.apply(origin))
+                    ? witness.addCheckpoint(request)
+                    : new AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason.NOT_COMMITTED);
+        } catch (MalformedTextException e) {
+            return new AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason.MALFORMED);
+        }
+    }
+
+    private static boolean awaitCommitted(TreeHead head, LogStore replica) {
+        long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
+        while (replica.size() < head.size() && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        return replica.size() >= head.size() && replica.root(head.size()).equals(head.root());
+    }
+
+
+    private static String encode(AddCheckpointResponse response) {
+ return switch (response) {
             case AddCheckpointResponse.Cosigned(var signature) -> OK + signature.line();
             case AddCheckpointResponse.Conflict(long size) -> "409\n" + size;
             case AddCheckpointResponse.Rejected(var reason) -> reason.status() + "\n" + reason.text();

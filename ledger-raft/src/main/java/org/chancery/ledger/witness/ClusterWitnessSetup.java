@@ -1,7 +1,7 @@
 package org.chancery.ledger.witness;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import java.util.function.Function;
+import org.chancery.ledger.log.LogStore;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -11,19 +11,14 @@ import java.util.SortedMap;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.WitnessStatus;
-import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sets up a cluster's witnesses: one per node, in {@code data/witness-N} for {@code voter-N}. Every node requests
  * cosignatures from all of them, and a checkpoint is trusted once a majority has cosigned.
  */
 public final class ClusterWitnessSetup {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterWitnessSetup.class);
 
     /** Interval while no caller awaits a receipt. Long, because every node calls every witness for every shard. */
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
@@ -55,38 +50,38 @@ public final class ClusterWitnessSetup {
         }
     }
 
-    /** Starts one node's witness. If it cannot be opened, it is skipped and reported. */
+    /**
+     * Starts one node's witness. If it cannot be opened, it is skipped and reported.
+     *
+     * @param replicas returns this node's committed entries of the log with an origin, or throws a {@link LedgerException}
+     */
     public static WitnessRegistry start(
-            Path data, int number, VerifierKey log, Clock clock, ClusterMessaging messaging) {
+            Path data, int number, VerifierKey log, Clock clock, ClusterMessaging messaging, Function<String, LogStore> replicas) {
         List<WitnessClient> open = new ArrayList<>();
         List<WitnessStatus> unavailable = new ArrayList<>();
         try {
             Witness own = LocalWitnessSetup.open(data, number, log, clock);
-            ClusterWitnessClient.serve(messaging, own);
+            ClusterWitnessClient.serve(messaging, own, replicas);
             open.add(new LocalWitnessClient(own));
         } catch (LedgerException e) {
             unavailable.add(LocalWitnessSetup.unavailable(LocalWitnessSetup.name(log, number), e));
         }
-        open.addAll(peerWitnesses(data.resolve(LocalWitnessSetup.WITNESS_POLICY), log, number, messaging));
+        LocalWitnessSetup.readPolicy(data).ifPresent(policy -> open.addAll(peerWitnesses(policy, log, number, messaging)));
         return LocalWitnessSetup.createRegistry(data, log, open, unavailable, IDLE_INTERVAL);
     }
 
+
+
     /** Returns the other cluster nodes' witnesses that the policy lists. */
-    private static List<WitnessClient> peerWitnesses(
-            Path policy, VerifierKey log, int own, ClusterMessaging messaging) {
+    private static List<WitnessClient> peerWitnesses(WitnessPolicy policy, VerifierKey log, int own, ClusterMessaging messaging) {
         List<WitnessClient> links = new ArrayList<>();
-        try {
-            for (WitnessPolicy.Witness witness :
-                    WitnessPolicy.parse(Files.readString(policy)).witnesses()) {
-                String prefix = LocalWitnessSetup.name(log, 0).replaceAll("0$", "");
-                String name = witness.key().name();
-                String number = name.startsWith(prefix) ? name.substring(prefix.length()) : "";
-                if (witness.url().isEmpty() && number.matches("[1-9]\\d?") && Integer.parseInt(number) != own) {
-                    links.add(new ClusterWitnessClient(messaging, "voter-" + number, witness.key()));
-                }
+        for (WitnessPolicy.Witness witness : policy.witnesses()) {
+            String prefix = LocalWitnessSetup.name(log, 0).replaceAll("0$", "");
+            String name = witness.key().name();
+            String number = name.startsWith(prefix) ? name.substring(prefix.length()) : "";
+            if (witness.url().isEmpty() && number.matches("[1-9]\\d?") && Integer.parseInt(number) != own) {
+                links.add(new ClusterWitnessClient(messaging, "voter-" + number, witness.key()));
             }
-        } catch (IOException | MalformedTextException e) {
-            LOG.debug("Cannot read {}; this is reported when the external witnesses are loaded", policy, e);
         }
         return links;
     }

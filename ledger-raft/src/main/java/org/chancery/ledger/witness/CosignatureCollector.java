@@ -1,5 +1,10 @@
 package org.chancery.ledger.witness;
 
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.chancery.ledger.verify.WitnessPolicy;
+import java.util.Map;
+import java.util.function.LongSupplier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +49,14 @@ public class CosignatureCollector implements WitnessService, AutoCloseable {
     /** Delay before retrying unresponsive witnesses while the log is idle. */
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
+    /** A voter that lags behind the witnesses needs an earlier checkpoint for its receipts. */
+    private static final int RETAINED_CHECKPOINTS = 32;
+
+    /** Once a caller has waited in vain, others wait only this long, so that an outage ties up few threads. */
+private static final Duration OUTAGE_TIMEOUT = Duration.ofMillis(500);
+
+private static final long POLL_MILLIS = 20;
+
     private final String origin;
     private final Duration interval;
     private final List<WitnessClientState> clientStates;
@@ -55,6 +68,13 @@ public class CosignatureCollector implements WitnessService, AutoCloseable {
     private Optional<Checkpoint> cosigned = Optional.empty();
     private Optional<Checkpoint> highest = Optional.empty();
     private Predicate<Checkpoint> signedByCurrentKey = any -> true;
+    private Optional<WitnessPolicy> policy = Optional.empty();
+
+    /** The latest checkpoints that meet the policy, by size. */
+    private final NavigableMap<Long, Checkpoint> witnessed = new TreeMap<>();
+
+    private int quorumWaiters;
+private boolean quorumOutage;
     private long awaitedSize;
     private boolean closed;
 
@@ -126,6 +146,7 @@ public class CosignatureCollector implements WitnessService, AutoCloseable {
         clientStates.forEach(one -> one.client().local().ifPresent(witness -> witness.setLogKeys(log)));
         signedByCurrentKey = checkpoint -> isSigned(checkpoint, log);
         cosigned = cosigned.filter(signedByCurrentKey);
+ witnessed.values().removeIf(signedByCurrentKey.negate());
         offered = offered.or(() -> retryOffer); // a pending retry may have needed this key
         notifyAll();
     }
@@ -152,6 +173,37 @@ public class CosignatureCollector implements WitnessService, AutoCloseable {
         return cosigned.filter(checkpoint -> checkpoint.head().size() >= size);
     }
 
+
+    final synchronized void setPolicy(WitnessPolicy required) {
+        policy = Optional.of(required);
+    }
+
+    /**
+     * Waits for a checkpoint that meets the node's witness policy. Witnesses that failed are asked again meanwhile.
+     *
+     * @param size minimum tree size
+     * @param localSize the caller's current tree size, which is the maximum
+     * @return the largest such checkpoint; empty on timeout, or if the policy could not be read
+     */
+    public final synchronized Optional<Checkpoint> awaitQuorum(long size, LongSupplier localSize, Duration timeout) {
+        long deadline = System.nanoTime() + (quorumOutage ? OUTAGE_TIMEOUT : timeout).toNanos();
+quorumWaiters++;
+        notifyAll();
+        try {
+            do {
+                Map.Entry<Long, Checkpoint> latest = witnessed.floorEntry(localSize.getAsLong());
+                if (latest != null && latest.getKey() >= size) {
+                    return Optional.of(latest.getValue());
+                }
+            } while (!closed && policy.isPresent() && System.nanoTime() < deadline && pause(POLL_MILLIS));
+quorumOutage = true;
+            return Optional.empty();
+        } finally {
+            quorumWaiters--;
+        }
+    }
+
+
     @Override
     public final List<WitnessStatus> status() {
         Stream<WitnessStatus> queried = clientStates.stream()
@@ -176,7 +228,7 @@ public class CosignatureCollector implements WitnessService, AutoCloseable {
     /** Waits for the interval, unless a caller needs a larger size or nothing is cosigned yet. */
     private synchronized void awaitNextRound(long size) throws InterruptedException {
         long end = System.nanoTime() + interval.minus(MIN_INTERVAL).toNanos();
-        while (!closed && awaitedSize <= size && cosigned.isPresent() && System.nanoTime() < end) {
+        while (!closed && quorumWaiters == 0 && awaitedSize <= size && cosigned.isPresent() && System.nanoTime() < end) {
             TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
         }
     }
@@ -185,7 +237,7 @@ public class CosignatureCollector implements WitnessService, AutoCloseable {
         long retryAt = System.nanoTime() + RETRY_DELAY.toNanos();
         while (offered.isEmpty() && !closed) {
             long left = TimeUnit.NANOSECONDS.toMillis(retryAt - System.nanoTime());
-            if (retryOffer.isPresent() && left <= 0) {
+            if (retryOffer.isPresent() && (left <= 0 || quorumWaiters > 0)) {
                 offered = retryOffer;
             } else if (!pause(retryOffer.isPresent() ? left : 0)) {
                 return Optional.empty();
@@ -243,6 +295,14 @@ public class CosignatureCollector implements WitnessService, AutoCloseable {
             return;
         }
         cosigned = Optional.of(checkpoint);
+        List<SignedNote.Signature> lines = CheckpointNote.of(checkpoint).note().signatures();
+        if (policy.filter(required -> required.isMetBy(lines)).isPresent()) {
+            witnessed.put(checkpoint.head().size(), checkpoint);
+quorumOutage = false;
+        }
+        if (witnessed.size() > RETAINED_CHECKPOINTS) {
+            witnessed.pollFirstEntry();
+        }
         onCosigned(checkpoint.head(), offer.log());
         notifyAll();
     }

@@ -76,6 +76,17 @@ public final class LocalWitnessSetup {
         return new WitnessRegistry(data, log, clients, unavailable, all, interval);
     }
 
+
+    /** Reads the node's policy; empty if it is missing or unreadable, which {@link #externalWitnesses} reports. */
+    static Optional<WitnessPolicy> readPolicy(Path data) {
+        try {
+            return Optional.of(WitnessPolicy.parse(Files.readString(data.resolve(WITNESS_POLICY))));
+        } catch (IOException | MalformedTextException e) {
+            return Optional.empty();
+        }
+    }
+
+
     /** Returns the external witnesses: those with a URL in the policy. */
     private static List<HttpWitnessClient> externalWitnesses(Path policy, List<WitnessStatus> unavailable) {
         List<HttpWitnessClient> clients = new ArrayList<>();

@@ -76,7 +76,9 @@ public final class WitnessRegistry implements AutoCloseable {
             Optional<String> shard, List<WitnessClient> available, List<WitnessStatus> missing) {
         boolean all = complete && available.size() == clients.size();
         var log = new WitnessExtension.LogSetup(data, origin, shard, available, missing, all, interval);
-        return WitnessExtension.INSTALLED.createCollector(log).start();
+        CosignatureCollector collector = WitnessExtension.INSTALLED.createCollector(log);
+        LocalWitnessSetup.readPolicy(data).ifPresent(collector::setPolicy);
+        return collector.start();
     }
 
     private List<VerifierKey> keysOf(String shard) {

@@ -18,7 +18,9 @@ public final class ReceiptFixture implements AutoCloseable {
     public static final String ORIGIN = "chancery.example/main";
     public static final Instant SIGNED = Instant.parse("2026-11-24T01:02:03.456Z");
 
-    public final LogSigningKeys key;
+    public static final FakeCosigner WITNESS = new FakeCosigner("fixture.example/witness");
+
+public final LogSigningKeys key;
     public final LogStore store;
 
     public ReceiptFixture(Path directory, int records) {

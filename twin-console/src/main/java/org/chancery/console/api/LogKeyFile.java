@@ -1,5 +1,8 @@
 package org.chancery.console.api;
 
+import org.chancery.ledger.LedgerException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,13 +16,6 @@ import java.util.function.Function;
  */
 public record LogKeyFile(Path path, Function<Path, Optional<String>> historyReader) {
 
-    /** Returns the Ed25519 key, which signs every receipt. */
-    public String main() throws IOException {
-        try (var lines = Files.lines(path)) {
-            return lines.findFirst().orElse("").strip();
-        }
-    }
-
     /** Returns the key history ({@code log.keys}), or empty if it has been lost. */
     public Optional<String> history() {
         return historyReader.apply(path.toAbsolutePath().getParent());
@@ -29,5 +25,28 @@ public record LogKeyFile(Path path, Function<Path, Optional<String>> historyRead
     public String officers() throws IOException {
         Path file = path.resolveSibling("officers.vkey");
         return Files.exists(file) ? Files.readString(file) : "";
+    }
+
+
+
+    /**
+     * Returns the policy for verifiers (C2SP tlog-policy): the log's current keys, then the witnesses and quorum of
+     * {@code witnesses.policy}. Comments and witness URLs are left out, since they may be internal.
+     *
+     * @throws LedgerException.Unavailable if a file cannot be read
+     */
+    public String policy() {
+        try {
+            Stream<String> logs = Files.readAllLines(path).stream()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .map("log "::concat);
+            Stream<String> witnesses = Files.readAllLines(path.resolveSibling("witnesses.policy")).stream()
+                    .map(String::strip)
+                    .filter(line -> line.matches("(witness|group|quorum)\\s.*"))
+                    .map(line -> line.replaceFirst("^(witness\\s+\\S+\\s+\\S+).*", "$1"));
+            return Stream.concat(logs, witnesses).collect(Collectors.joining("\n", "", "\n"));
+        } catch (IOException e) {
+            throw new LedgerException.Unavailable("The witness policy cannot be read: " + e, e);
+        }
     }
 }

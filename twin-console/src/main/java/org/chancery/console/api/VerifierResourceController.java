@@ -8,7 +8,6 @@ import java.time.Duration;
 import org.chancery.audit.CaseProofPage;
 import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.engine.Engine;
-import org.chancery.ledger.WitnessStatus;
 import org.springframework.http.CacheControl;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -23,30 +22,17 @@ class VerifierResourceController {
     private static final MediaType TEXT = new MediaType("text", "plain", StandardCharsets.UTF_8);
 
     private final Engine engine;
-    private final Path keyFile;
+    private final LogKeyFile keyFile;
 
     VerifierResourceController(Engine engine, LogKeyFile keyFile) {
         this.engine = engine;
-        this.keyFile = keyFile.path();
+        this.keyFile = keyFile;
     }
 
-    /**
-     * Returns the keys of the log and of this node's witnesses as a C2SP tlog-policy that requires no witness. Users
-     * who trust a witness write their own policy.
-     */
+    /** Returns the log's keys and the witness quorum that a receipt needs. */
     @GetMapping("/log.policy")
-    ResponseEntity<byte[]> policy() throws IOException {
-        StringBuilder policy = new StringBuilder();
-        Files.readAllLines(keyFile).stream()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .forEach(key -> policy.append("log ").append(key).append('\n'));
-        for (WitnessStatus witness : engine.ledger().witnesses().status()) {
-            if (!witness.verifierKey().isEmpty()) {
-                policy.append("witness ").append(witness.name()).append(' ');
-                policy.append(witness.verifierKey()).append('\n');
-            }
-        }
-        return toResponse(policy.append("quorum none\n").toString(), TEXT);
+    ResponseEntity<byte[]> policy() {
+        return toResponse(keyFile.policy(), TEXT);
     }
 
     /**
@@ -65,7 +51,7 @@ class VerifierResourceController {
     /** Returns the policy on which and how many certificates certify a case, without the operator's comments. */
     @GetMapping("/certification.policy")
     ResponseEntity<byte[]> certificationPolicy() throws IOException {
-        Path file = keyFile.resolveSibling("certification.policy");
+        Path file = keyFile.path().resolveSibling("certification.policy");
         if (!Files.exists(file)) {
             return ResponseEntity.notFound().build();
         }

@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.ReceiptLink;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -100,7 +101,7 @@ class CaseHistoryList extends Div {
             plain.addClassName("trail-steps");
             item.add(plain);
         }
-        Anchor receipt = Widgets.downloadLink("receipts/" + number + "/" + leaf, getTranslation("trail.receipt"));
+        Anchor receipt = new ReceiptLink("receipts/" + number + "/" + leaf, getTranslation("trail.receipt"));
         receipt.setAriaLabel(getTranslation("trail.receipt.of", String.valueOf(leaf)));
         Span leafLabel = new Span(getTranslation("trail.leaf", String.valueOf(leaf)));
         item.add(Widgets.box("trail-foot", leafLabel, receipt, pastStateLink(leaf)));
@@ -117,7 +118,7 @@ class CaseHistoryList extends Div {
 
     private Div counterpartLinks(CounterpartRecord other) {
         String entry = String.valueOf(other.entry());
-        Anchor receipt = Widgets.downloadLink(
+        Anchor receipt = new ReceiptLink(
                 other.receiptUrl(), other.shard() + "-" + entry + ".receipt", getTranslation("trail.other.receipt"));
         return Widgets.box(
                 "links", new Anchor(other.ledgerUrl(), getTranslation("trail.other", entry, other.shard())), receipt);

@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.ReceiptLink;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -249,7 +250,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
     }
 
     private Paragraph proofPageLink() {
-        Anchor page = Widgets.downloadLink("receipts/" + number, t("case.page"));
+        Anchor page = new ReceiptLink("receipts/" + number, t("case.page"));
         return Widgets.styled(new Paragraph(page, new Span(t("case.page.hint"))), "case-proof");
     }
 }

@@ -1,6 +1,5 @@
 package org.chancery.console.cases;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.chancery.audit.CaseProofPage;
 import org.chancery.console.account.CurrentUser;
@@ -45,7 +44,7 @@ class ReceiptDownloadController {
     }
 
     @GetMapping("/receipts/{number}")
-    ResponseEntity<byte[]> page(@PathVariable String number) throws IOException {
+    ResponseEntity<byte[]> page(@PathVariable String number) {
         try {
             CaseProofPage page = engine.cases().proofPage(CurrentUser.actor(), number);
             String verifyUrl = ServletUriComponentsBuilder.fromCurrentContextPath()
@@ -53,7 +52,7 @@ class ReceiptDownloadController {
                     .toUriString();
             // without the key history, the page still verifies under the current key
             String history = keyFile.history().orElse(CaseProofPage.EMPTY_HISTORY);
-            return attachment(number, ".html", HTML, page.html(verifyUrl, keyFile.main(), history, time.zone()));
+            return attachment(number, ".html", HTML, page.html(verifyUrl, keyFile.policy(), history, time.zone()));
         } catch (EngineException.NotPermitted hidden) {
             throw new EngineException.NotFound("case", number);
         }

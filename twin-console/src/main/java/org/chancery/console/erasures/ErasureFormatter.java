@@ -1,5 +1,6 @@
 package org.chancery.console.erasures;
 
+import org.chancery.console.shell.ReceiptLink;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
@@ -148,7 +149,7 @@ public final class ErasureFormatter {
     }
 
     private Anchor certificateLink(Progress erasure, String basePath, Locale locale) {
-        return Widgets.downloadLink(basePath + erasure.id(), message(locale, "erasure.certificate.get"));
+        return new ReceiptLink(basePath + erasure.id(), message(locale, "erasure.certificate.get"));
     }
 
     public String formatTime(java.time.Instant at, Locale locale) {

@@ -1,12 +1,12 @@
 package org.chancery.console.workbench;
 
+import org.chancery.console.shell.ReceiptLink;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Span;
 import java.time.LocalDate;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ReleaseService.Blocker;
 import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.State;
@@ -58,7 +58,7 @@ public record ReleaseFormatter(WorkbenchContext context, Locale locale) {
     }
 
     public Component receiptLink(Optional<Long> leaf) {
-        return leaf.<Component>map(index -> Widgets.downloadLink(
+        return leaf.<Component>map(index -> new ReceiptLink(
                         "api/receipts/" + index,
                         index + ".receipt",
                         message("enact.receipt.of", String.valueOf(index))))

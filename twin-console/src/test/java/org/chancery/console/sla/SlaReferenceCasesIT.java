@@ -1,5 +1,7 @@
 package org.chancery.console.sla;
 
+import org.chancery.console.api.LogKeyFile;
+import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.console.sla.SlaCaseScript.day;
 import static org.chancery.console.sla.SlaCaseScript.end;
@@ -318,9 +320,9 @@ class SlaReferenceCasesIT {
     }
 
     private static Path writeCasePage(int id) throws IOException {
-        String key = Files.readString(data.resolve("log.vkey")).strip();
+        String policy = new LogKeyFile(data.resolve("log.vkey"), LogKeyAdmin::history).policy();
         String html = RETRY.call(() -> engine.cases().proofPage(FOUNDER, NUMBERS.get(id)))
-                .html("https://clock.example/verify", key, LegalClock.SHANGHAI);
+                .html("https://clock.example/verify", policy, LegalClock.SHANGHAI);
         return Files.writeString(data.resolve("case-" + id + ".html"), html);
     }
 
@@ -336,11 +338,11 @@ class SlaReferenceCasesIT {
 
     /** Returns the output of {@code ./chancery verify} for the case page. */
     private static String cliVerifierOutput(int id) throws IOException {
-        Path keys = data.resolve("log.vkey");
+        Path policy = data.resolve("witnesses.policy");
         Path page = writeCasePage(id);
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-        int code = VerifyCommand.run(Locale.ENGLISH, out, out, List.of(page.toString(), "--key-file", keys.toString()));
+        int code = VerifyCommand.run(Locale.ENGLISH, out, out, List.of(page.toString(), "--policy", policy.toString()));
         assertThat(code).as(output.toString(StandardCharsets.UTF_8)).isZero();
         return output.toString(StandardCharsets.UTF_8);
     }

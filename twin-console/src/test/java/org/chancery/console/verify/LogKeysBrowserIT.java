@@ -147,17 +147,18 @@ class LogKeysBrowserIT {
             append(store, "{\"case\":\"c\",\"kind\":\"business\",\"transitions\":[],\"v\":3}");
             append(store, KeyChangeRecordFixture.record(added, KeyChangeRecordFixture.approvals(ORIGIN, added, clerk)));
             String bridge = ReceiptFactory.of(
-                            store, 1, before.log().sign(store.head(), CheckpointSignersFixture.SIGNED))
+                            store, 1, before.checkpoint(store.head()))
                     .text();
-            KeyHistory rotated = new KeyHistory(List.of(bridge));
+            CheckpointSignersFixture after = new CheckpointSignersFixture(next, before.witnesses());
+KeyHistory rotated = new KeyHistory(List.of(bridge));
             CaseProofPage made = new CaseProofPage(
-                    List.of(ReceiptFactory.of(store, 0, next.sign(store.head(), CheckpointSignersFixture.SIGNED))),
+                    List.of(ReceiptFactory.of(store, 0, after.checkpoint(store.head()))),
                     Optional.empty(),
                     Map.of());
             String key = next.verifierKey().text();
             Path file = Files.writeString(
                     directory.resolve("case.html"),
-                    made.html("https://a.example/verify", key, rotated.text(), ZoneOffset.UTC));
+                    made.html("https://a.example/verify", after.policy(), rotated.text(), ZoneOffset.UTC));
             append(store, KeyChangeRecordFixture.record(theft, KeyChangeRecordFixture.approvals(ORIGIN, theft, clerk)));
             String theftReceipt = ReceiptFactory.of(store, 2, next.sign(store.head(), CheckpointSignersFixture.SIGNED))
                     .text();
@@ -168,9 +169,9 @@ class LogKeysBrowserIT {
 
             page.navigate(file.toUri().toString());
             page.locator("[data-verdict=done]").waitFor();
-            Locator condition = page.getByText("This holds if the key below");
+            Locator condition = page.getByText("This holds if the keys below");
             assertThat(condition.count()).isOne();
-            page.locator("#log-key").fill(before.logKey().text());
+            page.locator("#log-key").fill(before.policy());
             page.locator("#log-key").dispatchEvent("change");
             condition.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
             page.locator("[data-verdict=done]").waitFor();
@@ -280,28 +281,28 @@ class LogKeysBrowserIT {
     /** The key history may record a theft, so a missing file must never result in 'valid'. */
     @Test
     void screenSaysNothingWithoutTheHistoryOrTheOfficers() throws Exception {
-        LogSigningKeys key = LogSigningKeys.open(directory.resolve("screen.p12"), ORIGIN);
+        CheckpointSignersFixture signers = CheckpointSignersFixture.generate(directory.resolve("screen"), ORIGIN);
         Path file = directory.resolve("screen.receipt");
         try (LogStore store = LogStore.open(directory.resolve("screen-store"))) {
             append(store, "{\"kind\":\"business\",\"v\":3}");
             Files.writeString(
                     file,
-                    ReceiptFactory.of(store, 0, key.sign(store.head(), CheckpointSignersFixture.SIGNED))
+                    ReceiptFactory.of(store, 0, signers.checkpoint(store.head()))
                             .text());
         }
-        assertVerdictForValidReceipt("done", file, key, Map.of("officers.vkey", "# nobody yet\n"));
+        assertVerdictForValidReceipt("done", file, signers.policy(), Map.of("officers.vkey", "# nobody yet\n"));
         for (Map<String, String> wrong : List.of(
                 Map.of("log.keys", "<!doctype html>"),
                 Map.of("log.keys", MISSING),
                 Map.of("officers.vkey", "<!doctype html>"),
                 Map.of("officers.vkey", MISSING))) {
-            assertVerdictForValidReceipt("problem", file, key, wrong);
+            assertVerdictForValidReceipt("problem", file, signers.policy(), wrong);
         }
     }
 
     /** @param answers server responses by file name, overriding those of a node whose keys never changed */
     private static void assertVerdictForValidReceipt(
-            String verdict, Path file, LogSigningKeys key, Map<String, String> answers) {
+            String verdict, Path file, String policy, Map<String, String> answers) {
         try (Page page = browser.newPage("en", "UTC")) {
             answers.forEach((name, body) -> page.route(
                     "**/" + name,
@@ -310,7 +311,7 @@ class LogKeysBrowserIT {
                             .setBody(body))));
             page.navigate(browser.baseUrl("secure.test") + "en");
             page.locator("details.key-box summary").click();
-            page.locator("#log-key").fill(key.verifierKey().text());
+            page.locator("#log-key").fill(policy);
             page.locator("#receipt-file").setInputFiles(file);
             page.locator("[data-verdict=" + verdict + "]").waitFor();
             if (verdict.equals("problem")) {
@@ -332,7 +333,7 @@ class LogKeysBrowserIT {
             append(store, KeyChangeRecordFixture.record(added, List.of()));
             append(store, business);
             String bridge = ReceiptFactory.of(
-                            store, 1, before.log().sign(store.head(), CheckpointSignersFixture.SIGNED))
+                            store, 1, before.checkpoint(store.head()))
                     .text();
             CaseProofPage made = new CaseProofPage(
                     List.of(

@@ -147,7 +147,7 @@ class ReceiptValueDisplayIT {
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh-CN"})
     void pageOfACaseFromADisk(String language) throws Exception {
-        Path file = writeFile("case.html", genuine.html());
+        Path file = writeFile("case.html", genuine.page.html(CaseReceiptsFixture.ADDRESS, genuine.signers.policy(), CaseReceiptsFixture.ZONE));
         try (Page page = browser.newPage(language, BROWSER_ZONE)) {
             page.navigate(file.toUri().toString());
             page.locator("[data-verdict=done]").waitFor();
@@ -176,7 +176,7 @@ class ReceiptValueDisplayIT {
         List<Receipt> receipts = new ArrayList<>(genuine.receipts);
         receipts.set(1, new Receipt(0, receipts.get(1).text().replace("资料不全", "资料齐全")));
         String html = new CaseProofPage(receipts, genuine.page.deployment(), genuine.page.files())
-                .html(CaseReceiptsFixture.ADDRESS, genuine.signers.logKey().text(), CaseReceiptsFixture.ZONE);
+                .html(CaseReceiptsFixture.ADDRESS, genuine.signers.policy(), CaseReceiptsFixture.ZONE);
         Path file = writeFile("bad.html", html);
         try (Page page = browser.newPage("en", BROWSER_ZONE)) {
             page.navigate(browser.baseUrl("plain.test") + "en");

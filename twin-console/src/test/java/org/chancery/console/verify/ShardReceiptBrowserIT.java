@@ -121,7 +121,7 @@ class ShardReceiptBrowserIT {
     void qrCodeOfAPageLeadsToItsShardWhoseLaterStatusAloneCounts() {
         Receipt granted = receipt(0, first.log(), EAST);
         String html = new CaseProofPage(List.of(granted), Optional.empty(), Map.of())
-                .html(browser.baseUrl("plain.test") + "en", first.logKey().text(), ZoneOffset.UTC);
+                .html(browser.baseUrl("plain.test") + "en", first.policy(), ZoneOffset.UTC);
         assertThat(new CaseProofVerifier(new ReceiptVerifier(List.of(first.logKey())))
                         .verify(CheckpointSignersFixture.utf8(html)))
                 .isInstanceOf(CaseVerdict.ValidCase.class);

@@ -59,7 +59,8 @@ class SideReceiptBrowserIT {
     private static Path directory;
 
     private static VerifierBrowserFixture browser;
-    private static LogSigningKeys key;
+    private static CheckpointSignersFixture signers;
+private static LogSigningKeys key;
     private static final List<byte[]> files = new ArrayList<>();
 
     private static final ReceiptReading READING = new ReceiptReading(
@@ -67,9 +68,10 @@ class SideReceiptBrowserIT {
     private static String readingReceipt;
 
     @BeforeAll
-    static void createReceipts() throws IOException {
+    static void createReceipts() throws Exception {
         browser = new VerifierBrowserFixture();
-        key = LogSigningKeys.open(directory.resolve("log.p12"), "chancery.example/main");
+        signers = CheckpointSignersFixture.generate(directory, "chancery.example/main");
+key = signers.log();
         try (LogStore main = LogStore.open(directory.resolve("main"));
                 LogStore side = LogStore.open(directory.resolve("side"))) {
             BatchMerkleTree tree = new BatchMerkleTree(new Salt(new byte[Salt.LENGTH]));
@@ -89,7 +91,7 @@ class SideReceiptBrowserIT {
             append(main, 4, anchorRecord(foreignAnchor));
             Checkpoint checkpoint = key.sign(main.head(), Instant.parse("2026-11-24T01:02:03.456Z"));
             readingReceipt = tree.receipt(
-                    1, READING, ReceiptFactory.ofSideLedger(side, 0, right, ReceiptFactory.of(main, 0, checkpoint)));
+                    1, READING, ReceiptFactory.ofSideLedger(side, 0, right, ReceiptFactory.of(main, 0, signers.checkpoint(main.head()))));
             for (int entry = 0; entry < 4; entry++) {
                 String text = ReceiptFactory.ofSideLedger(side, 17, right, ReceiptFactory.of(main, entry, checkpoint))
                         .text();
@@ -185,7 +187,7 @@ class SideReceiptBrowserIT {
         try (Page page = browser.newPage("en", "UTC")) {
             page.navigate(browser.baseUrl("secure.test") + "en");
             page.locator("details.key-box summary").click();
-            page.locator("#log-key").fill(key.verifierKey().text());
+            page.locator("#log-key").fill(signers.policy());
             page.locator("#receipt-file")
                     .setInputFiles(Files.writeString(directory.resolve("a.receipt"), readingReceipt));
             assertThat(page.locator("[data-verdict=done]").innerText())

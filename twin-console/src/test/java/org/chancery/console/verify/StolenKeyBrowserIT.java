@@ -54,7 +54,8 @@ class StolenKeyBrowserIT {
     /** A user with an old page and its key loads {@code log.keys} as written by {@code keys stolen}. */
     @Test
     void oldPageLearnsThatItsKeyWasStolen() throws Exception {
-        LogSigningKeys stolen = LogSigningKeys.open(directory.resolve("stolen.p12"), ORIGIN);
+        CheckpointSignersFixture signers = CheckpointSignersFixture.generate(directory, ORIGIN);
+LogSigningKeys stolen = signers.log();
         LogSigningKeys next = LogSigningKeys.open(directory.resolve("stolen-next.p12"), ORIGIN);
         List<KeyEvent> theft = List.of(
                 new KeyEvent.Retired(stolen.verifierKey()),
@@ -66,13 +67,13 @@ class StolenKeyBrowserIT {
                 Page page = browser.newPage("en", "UTC")) {
             append(store, "{\"case\":\"c\",\"kind\":\"business\",\"transitions\":[],\"v\":3}");
             CaseProofPage made = new CaseProofPage(
-                    List.of(ReceiptFactory.of(store, 0, stolen.sign(store.head(), CheckpointSignersFixture.SIGNED))),
+                    List.of(ReceiptFactory.of(store, 0, signers.checkpoint(store.head()))),
                     Optional.empty(),
                     Map.of());
             String key = stolen.verifierKey().text();
             Path file = Files.writeString(
                     directory.resolve("stolen.html"),
-                    made.html("https://a.example/verify", key, KeyHistory.NONE.text(), ZoneOffset.UTC));
+                    made.html("https://a.example/verify", signers.policy(), KeyHistory.NONE.text(), ZoneOffset.UTC));
             append(
                     store,
                     KeyChangeRecordFixture.record(

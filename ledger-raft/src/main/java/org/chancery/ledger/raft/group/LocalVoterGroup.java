@@ -1,5 +1,7 @@
 package org.chancery.ledger.raft.group;
 
+import org.chancery.ledger.verify.SiblingLogs;
+import org.chancery.ledger.Receipt;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +73,7 @@ public final class LocalVoterGroup implements AutoCloseable {
     private final Clock clock;
     private final GroupTopology topology;
     private final Map<String, VoterSlot> slots = new LinkedHashMap<>();
-    private final Map<String, Ledger> ledgers = new LinkedHashMap<>();
+    private final Map<String, VoterLedger> ledgers = new LinkedHashMap<>();
     private final SubjectKeyStore subjectKeys;
     private final GroupKeyManager keys;
     private final Optional<LogKeyCoordinator> keyCoordinator;
@@ -101,7 +103,7 @@ public final class LocalVoterGroup implements AutoCloseable {
         PeerRpc rpc = first().rpc();
         this.witnesses = topology.isStandalone()
                 ? LocalWitnessSetup.start(config.data(), config.witnesses(), keys.verifierKey(), clock)
-                : ClusterWitnessSetup.start(config.data(), topology.nodeNumber(), keys.verifierKey(), clock, rpc);
+                : ClusterWitnessSetup.start(config.data(), topology.nodeNumber(), keys.verifierKey(), clock, rpc, this::store);
         keyCoordinator.ifPresent(coordinator -> coordinator.keyManager().onChange(witnesses::setLogKeys));
         this.subjectKeys = new ReplicatedSubjectKeyStore(first(), config.appendTimeout(), this::isRunning);
         this.diskMonitor = topology.isStandalone()
@@ -203,6 +205,19 @@ public final class LocalVoterGroup implements AutoCloseable {
     public WitnessRegistry witnesses() {
         return witnesses;
     }
+
+
+    /** Returns a main ledger receipt even if too few witnesses cosign it. A key's revocation must not depend on them. */
+    public Receipt bestEffortReceipt(long index) {
+        return ledgers.get(first().id()).bestEffortReceipt(index);
+    }
+
+    private LogStore store(String origin) {
+        return origin.equals(config.origin())
+                ? first().requireRunning().main().store()
+                : first().requireReplica(SiblingLogs.name(origin)).store();
+    }
+
 
     /** The verifier key of the log (C2SP signed-note), one line. */
     public String verifierKey() {

@@ -1,5 +1,6 @@
 package org.chancery.ledger.raft.group;
 
+import org.chancery.ledger.witness.CosignatureCollector;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,6 @@ class VoterLedger implements Ledger {
 
     private static final int MAX_LEAVES = 1_000;
     private static final long RECEIPT_TIMEOUT_MILLIS = 5_000;
-    private static final int COSIGNING_TIMEOUT_MILLIS = 500;
 
     protected final VoterSlot slot;
     private final LeafDispatcher dispatcher;
@@ -156,22 +156,31 @@ class VoterLedger implements Ledger {
         return sideLedgers;
     }
 
+
     @Override
     public Receipt receipt(long index) {
-        LedgerReplica replica = replica();
-        Checkpoint covering = awaitCosigned(index + 1)
-                .orElseGet(() -> replica.signer().awaitCovering(index + 1, RECEIPT_TIMEOUT_MILLIS));
-        return ReceiptFactory.of(replica.store(), index, covering);
+        Checkpoint witnessed = awaitWitnessed(index + 1)
+                .orElseThrow(() -> new LedgerException.Unavailable("The witnesses that witnesses.policy requires have not cosigned entry " + index
+                        + " yet. Nothing is lost; retry shortly, and check the witnesses if this persists"));
+        return ReceiptFactory.of(store(), index, witnessed);
     }
 
-    /** Waits for cosignatures only if at least one witness is responding. */
-    private Optional<Checkpoint> awaitCosigned(long size) {
-        boolean anyHealthy = witnesses().status().stream()
-                .anyMatch(witness -> witness.failure().isEmpty());
-        return witnesses()
-                .awaitCosigned(size, anyHealthy ? Duration.ofMillis(COSIGNING_TIMEOUT_MILLIS) : Duration.ZERO)
-                .filter(this::isApplied);
+    /** See {@link LocalVoterGroup#bestEffortReceipt}. */
+    Receipt bestEffortReceipt(long index) {
+        Checkpoint covering = awaitWitnessed(index + 1)
+                .or(() -> witnesses().awaitCosigned(index + 1, Duration.ZERO).filter(this::isApplied))
+                .orElseGet(this::checkpoint);
+        return ReceiptFactory.of(store(), index, covering);
     }
+
+    /** For a ledger without any witnesses, the log's own signature is all there is to wait for. */
+    private Optional<Checkpoint> awaitWitnessed(long size) {
+        Checkpoint signed = replica().signer().awaitCovering(size, RECEIPT_TIMEOUT_MILLIS);
+        return witnesses() instanceof CosignatureCollector collector && !collector.status().isEmpty()
+                ? collector.awaitQuorum(size, store()::size, Duration.ofMillis(RECEIPT_TIMEOUT_MILLIS))
+                : Optional.of(signed);
+    }
+
 
     /** Witnesses may have cosigned what another voter has and this one has not applied yet. */
     private boolean isApplied(Checkpoint checkpoint) {

@@ -289,14 +289,13 @@ final class LogKeyRotation {
             KeyChangeAuthorization authorization,
             List<List<KeyEvent>> records,
             boolean policyRequired) {
-        Ledger ledger = group.ledger();
         List<Long> entries = new ArrayList<>();
         for (List<KeyEvent> events : records) {
             entries.add(
                     append(group, events, (term, conflictIndex) -> entry(authorization, events, term, conflictIndex)));
         }
         KeyHistory receipts = new KeyHistory(entries.stream()
-                .map(index -> awaitWitnessedReceipt(ledger, index, policyRequired))
+                .map(index -> awaitWitnessedReceipt(group, index, policyRequired))
                 .toList());
         group.keyCoordinator()
                 .ifPresentOrElse(
@@ -337,10 +336,10 @@ final class LogKeyRotation {
      * Waits for a receipt that meets the witness policy. On timeout, returns the latest one unless the policy is
      * required.
      */
-    private String awaitWitnessedReceipt(Ledger ledger, long index, boolean policyRequired) {
+    private String awaitWitnessedReceipt(LocalVoterGroup group, long index, boolean policyRequired) {
         long deadline = System.nanoTime() + (policyRequired ? REQUIRED_STEP_TIMEOUT : WITNESS_TIMEOUT).toNanos();
         while (true) {
-            String receipt = ledger.receipt(index).text();
+            String receipt = group.bestEffortReceipt(index).text();
             if (files.policy().filter(policy -> !isMet(policy, receipt)).isEmpty()) {
                 return receipt;
             }

@@ -33,7 +33,8 @@ class LaggingVoterIT {
         try (LocalVoterGroup group = LocalVoterGroup.start(config, RaftSettings.DEFAULT, Clock.systemUTC())) {
             VoterGroupFixture.appendWithRetry(group.ledger());
             VoterGroupFixture.awaitEqualHeads(group);
-            // Holding this lock blocks the voter's apply thread.
+            group.ledger().receipt(0); // waits until this size is witnessed
+// Holding this lock blocks the voter's apply thread.
             synchronized (group.slot("voter-3").dispatcher()) {
                 Ledger behind = group.ledger("voter-3");
                 long own = behind.head().size();

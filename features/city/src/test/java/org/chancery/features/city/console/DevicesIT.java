@@ -245,7 +245,7 @@ class DevicesIT {
                 Locale.ENGLISH,
                 out,
                 out,
-                List.of("--key-file", data.resolve("log.vkey").toString(), receipt.toString()));
+                List.of("--policy", data.resolve("witnesses.policy").toString(), receipt.toString()));
         return output.toString(StandardCharsets.UTF_8);
     }
 

@@ -159,7 +159,7 @@ class AnchoredReadingsIT {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
         int actualCode =
-                VerifyCommand.run(Locale.ENGLISH, out, out, List.of(file.toString(), "--key", quorum.verifierKey()));
+                VerifyCommand.run(Locale.ENGLISH, out, out, List.of(file.toString(), "--policy", directory.resolve("data/witnesses.policy").toString()));
         assertThat(actualCode).as(output.toString(StandardCharsets.UTF_8)).isEqualTo(exitCode);
         return output.toString(StandardCharsets.UTF_8);
     }

@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.effects;
 
+import org.chancery.console.shell.ReceiptLink;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -75,7 +76,7 @@ public class CityEffectsView extends AbstractConsoleView {
         EffectDirection direction = EffectDirection.of(effect);
         Span verdict = Widgets.span("tag", t("effects.change." + direction));
         H2 place = new H2(twin.publicName(effect.subject(), language).orElse(t("effects.unnamed")));
-        Anchor receipt = Widgets.downloadLink(
+        Anchor receipt = new ReceiptLink(
                 "api/receipts/" + effect.leaf(),
                 effect.caseNumber() + ".receipt",
                 t("effects.receipt", effect.caseNumber()));

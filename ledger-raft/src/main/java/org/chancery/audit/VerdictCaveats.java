@@ -1,0 +1,54 @@
+package org.chancery.audit;
+
+import org.chancery.ledger.verify.CanonicalParser;
+import java.util.List;
+import java.time.Duration;
+import java.util.regex.Pattern;
+import java.util.ArrayList;
+import org.chancery.ledger.verify.SiblingLogs;
+import org.chancery.ledger.verify.StrictJson;
+import java.time.Instant;
+import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.WitnessPolicy;
+import java.util.stream.Stream;
+import java.util.Optional;
+/**
+ * States what limits the value of authentic receipts. {@code caveats.js} applies the same rules in the browser.
+ *
+ * @param records the proven records of one file
+ */
+record VerdictCaveats(List<ReceiptVerdict.Valid> records, WitnessPolicy policy, VerifierMessages messages) {
+
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
+
+    /** A node names its built-in witnesses after its main ledger. */
+    private static final Pattern BUILT_IN = Pattern.compile("(.+)/witness-\\d+");
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        records.stream().flatMap(record -> timeWarning(record).stream()).findFirst().ifPresent(lines::add);
+        if (records.stream().anyMatch(this::hasOnlyBuiltInWitnesses)) {
+            lines.add(messages.format("caveat.built-in"));
+        }
+        return lines;
+    }
+
+    private boolean hasOnlyBuiltInWitnesses(ReceiptVerdict.Valid record) {
+        return policy.witnesses().stream()
+                .filter(witness -> record.witnesses().signed().containsKey(witness.label()))
+                .map(witness -> BUILT_IN.matcher(witness.key().name()))
+                .allMatch(name -> name.matches() && SiblingLogs.isSameOrSibling(name.group(1), record.origin()));
+    }
+
+    /** Neither a record nor its checkpoint can be younger than a signature that covers it. */
+    private Optional<String> timeWarning(ReceiptVerdict.Valid record) {
+        Instant claimed = StrictJson.parseObject(record.record())
+                .flatMap(fields -> CanonicalParser.instant(String.valueOf(fields.get("time"))))
+                .filter(record.asOf()::isBefore)
+                .orElse(record.asOf());
+        return Stream.concat(Stream.of(record.asOf()), record.witnesses().signed().values().stream())
+                .min(Instant::compareTo)
+                .filter(signed -> claimed.isAfter(signed.plus(MAX_CLOCK_SKEW)))
+                .map(signed -> messages.format("caveat.time", record.index(), messages.formatTime(claimed), messages.formatTime(signed)));
+    }
+}

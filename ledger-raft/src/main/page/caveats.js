@@ -1,0 +1,38 @@
+import { isInstant } from './note.js';
+import { membersOf } from './receipt.js';
+
+/* What limits the value of authentic receipts. See FileVerdict and VerdictCaveats. */
+
+const MAX_CLOCK_SKEW_MILLIS = 10 * 60 * 1000;
+
+/** A node names its built-in witnesses after its main ledger. */
+const BUILT_IN = /^(.+)\/witness-\d+$/;
+
+/** Every member has the log key, so its signature alone never makes a file valid. Apply before showing a verdict. */
+export const requireWitnesses = (found, trust) =>
+  found.verdict === 'valid' && trust.quorum.needed === 0 ? { verdict: 'unwitnessed', missing: [], acts: found.acts } : found;
+
+/** Returns the sentences to add to a verdict; none unless the file is authentic. */
+export function caveats(found, trust, report) {
+  const records = found.steps ?? (found.receipt ? [found] : []);
+  const builtIn = records.some((record) => hasOnlyBuiltInWitnesses(record, trust));
+  const warning = records.map((record) => timeWarning(record, report)).find(Boolean);
+  return [warning, builtIn && report.say('caveat.built-in')].filter(Boolean);
+}
+
+const parentOf = (log) => log?.slice(0, log.lastIndexOf('/') + 1);
+
+const hasOnlyBuiltInWitnesses = ({ receipt, witnesses }, trust) =>
+  trust.witnesses
+    .filter(({ label }) => label in witnesses.signed)
+    .every(({ key }) => parentOf(BUILT_IN.exec(key.name)?.[1]) === parentOf(receipt.checkpoint.origin));
+
+/** Neither a record nor its checkpoint can be younger than a signature that covers it. */
+function timeWarning({ receipt, witnesses }, report) {
+  const { time } = membersOf(receipt);
+  const asOf = Date.parse(receipt.checkpoint.time);
+  const claimed = isInstant(time) ? Math.max(Date.parse(time), asOf) : asOf;
+  const signed = Math.min(asOf, ...Object.values(witnesses.signed).map((seconds) => seconds * 1000));
+  if (claimed <= signed + MAX_CLOCK_SKEW_MILLIS) return undefined;
+  return report.say('caveat.time', String(receipt.index), report.at(claimed), report.at(signed));
+}
