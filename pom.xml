@@ -45,6 +45,7 @@
     <operaton.version>1.0.3</operaton.version>
     <ratis.version>3.3.0</ratis.version>
     <bouncycastle.version>1.86</bouncycastle.version>
+    <jagged.version>1.0.0</jagged.version>
     <canonicalization.version>1.1</canonicalization.version>
     <picocli.version>4.7.7</picocli.version>
     <zstd.version>1.5.7-4</zstd.version>
@@ -141,6 +142,16 @@
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-metrics-default</artifactId>
         <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-framework</artifactId>
+        <version>${jagged.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-x25519</artifactId>
+        <version>${jagged.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

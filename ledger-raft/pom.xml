@@ -33,6 +33,14 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.exceptionfactory.jagged</groupId>
+      <artifactId>jagged-framework</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.exceptionfactory.jagged</groupId>
+      <artifactId>jagged-x25519</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
@@ -59,6 +67,7 @@
               <includes>
                 <include>org/chancery/ledger/verify/KeyChangeRecordFixture*.class</include>
                 <include>org/chancery/ledger/PortAllocator.class</include>
+                <include>org/chancery/ledger/raft/backup/BackupKeyFixture.class</include>
                 <include>org/chancery/ledger/*LedgerContractTest.class</include>
                 <include>org/chancery/ledger/log/ReferenceMerkleTree.class</include>
               </includes>

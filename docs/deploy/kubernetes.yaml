@@ -92,6 +92,8 @@ spec:
           # Also set SERVER_TOMCAT_REMOTEIP_INTERNALPROXIES to the TLS proxy (docs/how-to/run-in-production.md).
           env:
             - {name: CHANCERY_OPERATORTOKEN, value: /run/secrets/chancery/operator.token}
+            - name: CHANCERY_KEYSTORE_SECRET # kubectl create secret generic chancery-keystore --from-file=keystore.secret
+              valueFrom: {secretKeyRef: {name: chancery-keystore, key: keystore.secret}}
           resources:
             requests: {cpu: "1", memory: 2Gi}
             limits: {memory: 2Gi}

@@ -4,7 +4,9 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
+import org.chancery.engine.StartupException;
 import org.chancery.ledger.SigningConfig;
+import org.chancery.ledger.log.KeystoreSecret;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
@@ -21,6 +23,8 @@ import org.springframework.util.unit.DataSize;
  * @param database the engine database
  * @param anonymousRateLimit per-address rate limit for anonymous receipt requests
  * @param signatures signature algorithms in addition to Ed25519
+ * @param keystore the secret that unlocks the node's keys
+ * @param backup the encryption of backups
  * @param minFreeDisk free space on the data directory's fullest disk below which writes stop; 0 disables the check
  * @param operatorToken file whose first line is the token required to read {@code /actuator/prometheus}; default
  *     {@code node.token} in the data directory, created on first start
@@ -39,6 +43,8 @@ public record ChanceryProperties(
         @DefaultValue Database database,
         @DefaultValue AnonymousRateLimit anonymousRateLimit,
         @DefaultValue Signatures signatures,
+        @DefaultValue Keystore keystore,
+        @DefaultValue Backup backup,
         @DefaultValue("512MB") DataSize minFreeDisk,
         @DefaultValue("") Path operatorToken,
         @DefaultValue("false") boolean withDatabase,
@@ -119,6 +125,52 @@ public record ChanceryProperties(
             pinFile = pinFile == null ? Path.of("") : pinFile;
         }
     }
+
+    /**
+     * The secret that unlocks the node's keys.
+     *
+     * @param secretFile file outside the data directory with at least 32 random characters; required except in the
+     *     demo; must be the same on all nodes, and cannot change
+     * @param secret the secret, for environments that pass secrets as variables; used only if no file is set
+     */
+    public record Keystore(
+            @DefaultValue("") Path secretFile,
+            @DefaultValue("") String secret) {
+
+        public Keystore {
+            secretFile = secretFile == null ? Path.of("") : secretFile; // an empty string binds to null
+        }
+
+        /**
+         * Lets this process open and create the keystores in a data directory.
+         *
+         * @throws StartupException if a secret is required, but none is set
+         */
+        public void unlock(Path data, boolean required) {
+            if (!secretFile.toString().isEmpty()) {
+                KeystoreSecret.read(secretFile, data).applyTo(data);
+            } else if (!secret.isEmpty()) {
+                KeystoreSecret.of(secret).applyTo(data);
+            } else if (required) {
+                throw new StartupException(
+                        "No keystore secret is set, and only the demo runs without one. Nothing was started; set"
+                                + " CHANCERY_KEYSTORE_SECRETFILE to a file outside the data directory (docs/how-to/manage-keys.md).");
+            }
+        }
+
+        /** Omits the secret, because settings may be logged. */
+        @Override
+        public String toString() {
+            return "Keystore[" + secretFile + "]";
+        }
+    }
+
+    /**
+     * The encryption of backups.
+     *
+     * @param recipient the age public key ({@code age1…}) to which {@code chancery backup} encrypts
+     */
+    public record Backup(@DefaultValue("") String recipient) {}
 
     /**
      * The engine database. If lost, it is rebuilt from the ledger.

@@ -103,6 +103,11 @@ public enum DataDirectoryMode {
         }
     }
 
+    /** Returns whether the directory is marked for production. */
+    public static boolean isProduction(Path directory) {
+        return read(directory).equals(Optional.of(PRODUCTION));
+    }
+
     /** Writes a temporary file and renames it, so that a crash cannot leave an empty file. */
     private static void write(Path directory, DataDirectoryMode mode) {
         try {

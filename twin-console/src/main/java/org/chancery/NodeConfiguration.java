@@ -119,7 +119,9 @@ class NodeConfiguration {
         return LedgerNode.start(ledgerNodeConfig(directory.path(), properties));
     }
 
+    /** Also unlocks the directory's keystores, which every user of the result needs. */
     static LedgerNodeConfig ledgerNodeConfig(Path directory, ChanceryProperties properties) {
+        properties.keystore().unlock(directory, DataDirectoryMode.isProduction(directory));
         return new LedgerNodeConfig(
                 properties.origin(),
                 directory,

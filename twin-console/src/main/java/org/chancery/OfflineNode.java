@@ -1,12 +1,14 @@
 package org.chancery;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
 
 /** A node's settings and ledger without its engine and console, for maintenance commands. */
 public final class OfflineNode implements AutoCloseable {
@@ -29,6 +31,14 @@ public final class OfflineNode implements AutoCloseable {
 
     public LedgerNodeConfig ledgerConfig() {
         return NodeConfiguration.ledgerNodeConfig(properties().data(), properties());
+    }
+
+    /** Unlocks the keystores of a directory that may be new, and so has no mode yet. */
+    public void unlockKeystores(Path directory) {
+        Environment environment = context.getEnvironment();
+        boolean production = environment.getActiveProfiles().length > 0
+                && DataDirectoryMode.of(environment) == DataDirectoryMode.PRODUCTION;
+        properties().keystore().unlock(directory, production || DataDirectoryMode.isProduction(directory));
     }
 
     public boolean hasLedger() {

@@ -44,6 +44,7 @@ import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.backup.BackupKeyFixture;
 import org.chancery.ledger.raft.backup.LedgerBackup;
 import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.ReceiptVerifier;
@@ -215,8 +216,14 @@ class ErasureIT {
 
     /** Creates a node backup and an online H2 backup, and unpacks them so that they can be searched. */
     private void backUp() throws Exception {
+        BackupKeyFixture key = BackupKeyFixture.in(backups);
         LedgerBackup.create(
-                LedgerNodeConfig.singleMachine(LOG, directory), backups.resolve("node"), Optional.empty(), "");
+                LedgerNodeConfig.singleMachine(LOG, directory),
+                backups.resolve("node"),
+                key.recipient(),
+                Optional.empty(),
+                "");
+        key.decryptAll(backups.resolve("node"));
         Path zip = backups.resolve("before.zip");
         try (Connection connection = DriverManager.getConnection(new H2Directory(database()).url(), "sa", "");
                 Statement statement = connection.createStatement()) {

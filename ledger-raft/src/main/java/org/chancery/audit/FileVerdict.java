@@ -1,11 +1,11 @@
 package org.chancery.audit;
 
-import org.chancery.ledger.verify.WitnessPolicy;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.WitnessPolicy;
 
 /**
  * The verdict on one of several files that are cross-checked against each other.
@@ -20,8 +20,9 @@ record FileVerdict(Path name, byte[] bytes, ReceiptVerdict individualVerdict, Re
 
     /** Verifies the files and returns the one to report: a failing one if there is any, otherwise the first. */
     static FileVerdict of(List<InputFile> files, CaseProofVerifier verifier, WitnessPolicy policy) {
-        List<ReceiptVerdict> individual =
-                files.stream().map(file -> requireWitnesses(verifier.verify(file.bytes()), policy)).toList();
+        List<ReceiptVerdict> individual = files.stream()
+                .map(file -> requireWitnesses(verifier.verify(file.bytes()), policy))
+                .toList();
         List<ReceiptVerdict.Valid> records =
                 individual.stream().flatMap(FileVerdict::records).toList();
         return Stream.iterate(0, i -> i < files.size(), i -> i + 1)
@@ -34,10 +35,11 @@ record FileVerdict(Path name, byte[] bytes, ReceiptVerdict individualVerdict, Re
                 .orElseThrow();
     }
 
-
     /** Every member has the log key, so its signature alone never makes a file valid (I4). */
     private static ReceiptVerdict requireWitnesses(ReceiptVerdict verdict, WitnessPolicy policy) {
-        return policy.requiresWitnesses() || signedRecords(verdict).isEmpty() ? verdict : new ReceiptVerdict.NotWitnessed(List.of());
+        return policy.requiresWitnesses() || signedRecords(verdict).isEmpty()
+                ? verdict
+                : new ReceiptVerdict.NotWitnessed(List.of());
     }
 
     /** Returns the records that a checkpoint covers directly; none unless the file is authentic. */
@@ -48,7 +50,6 @@ record FileVerdict(Path name, byte[] bytes, ReceiptVerdict individualVerdict, Re
             default -> records(verdict).toList();
         };
     }
-
 
     /** Returns the proven records. All of a page's count, since they may also update other cases. */
     private static Stream<ReceiptVerdict.Valid> records(ReceiptVerdict verdict) {

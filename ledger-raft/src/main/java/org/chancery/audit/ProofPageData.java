@@ -68,12 +68,10 @@ public record ProofPageData(
         return start.stripLeading().regionMatches(true, 0, "<!doctype html>", 0, 15);
     }
 
-
     /** Returns the key that the page names as its signer: that of the policy's first line. */
     String logKey() {
         return key.startsWith("log ") ? key.split("[ \n]", 3)[1] : key;
     }
-
 
     static Parsed parse(byte[] file) throws MalformedTextException {
         String text = CanonicalParser.utf8(file).orElseThrow(ProofPageData::notAPage);

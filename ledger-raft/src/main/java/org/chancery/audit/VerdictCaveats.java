@@ -1,17 +1,18 @@
 package org.chancery.audit;
 
-import org.chancery.ledger.verify.CanonicalParser;
-import java.util.List;
 import java.time.Duration;
-import java.util.regex.Pattern;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.ledger.verify.CanonicalParser;
+import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.SiblingLogs;
 import org.chancery.ledger.verify.StrictJson;
-import java.time.Instant;
-import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.WitnessPolicy;
-import java.util.stream.Stream;
-import java.util.Optional;
+
 /**
  * States what limits the value of authentic receipts. {@code caveats.js} applies the same rules in the browser.
  *
@@ -26,7 +27,10 @@ record VerdictCaveats(List<ReceiptVerdict.Valid> records, WitnessPolicy policy, 
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        records.stream().flatMap(record -> timeWarning(record).stream()).findFirst().ifPresent(lines::add);
+        records.stream()
+                .flatMap(record -> timeWarning(record).stream())
+                .findFirst()
+                .ifPresent(lines::add);
         if (records.stream().anyMatch(this::hasOnlyBuiltInWitnesses)) {
             lines.add(messages.format("caveat.built-in"));
         }
@@ -49,6 +53,7 @@ record VerdictCaveats(List<ReceiptVerdict.Valid> records, WitnessPolicy policy, 
         return Stream.concat(Stream.of(record.asOf()), record.witnesses().signed().values().stream())
                 .min(Instant::compareTo)
                 .filter(signed -> claimed.isAfter(signed.plus(MAX_CLOCK_SKEW)))
-                .map(signed -> messages.format("caveat.time", record.index(), messages.formatTime(claimed), messages.formatTime(signed)));
+                .map(signed -> messages.format(
+                        "caveat.time", record.index(), messages.formatTime(claimed), messages.formatTime(signed)));
     }
 }

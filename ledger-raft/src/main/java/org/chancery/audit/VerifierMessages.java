@@ -132,8 +132,9 @@ final class VerifierMessages {
                 format("altered", format("altered." + altered.part(), altered.field()));
             case ReceiptVerdict.UnknownSigner unknown ->
                 format("unknown", unknown.name()) + "\n" + format("unknown.detail");
-            case ReceiptVerdict.NotWitnessed failure when failure.missing().isEmpty() -> format("unwitnessed.no-quorum");
- case ReceiptVerdict.NotWitnessed failure -> format("unwitnessed", String.join(", ", failure.missing()));
+            case ReceiptVerdict.NotWitnessed failure
+            when failure.missing().isEmpty() -> format("unwitnessed.no-quorum");
+            case ReceiptVerdict.NotWitnessed failure -> format("unwitnessed", String.join(", ", failure.missing()));
             case ReceiptVerdict.KeyRevoked ended ->
                 ended.stolenSince()
                                 .map(since -> format("stolen", formatTime(since)))

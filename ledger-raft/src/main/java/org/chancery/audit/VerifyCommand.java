@@ -152,7 +152,9 @@ public final class VerifyCommand {
         ReceiptVerifier verifier = new ReceiptVerifier(trust);
         FileVerdict file = FileVerdict.of(files, new CaseProofVerifier(verifier), trust.policy());
         out.println(messages.verdict(file.verdict()));
-        new VerdictCaveats(FileVerdict.signedRecords(file.individualVerdict()), trust.policy(), messages).lines().forEach(out::println);
+        new VerdictCaveats(FileVerdict.signedRecords(file.individualVerdict()), trust.policy(), messages)
+                .lines()
+                .forEach(out::println);
         out.println(messages.format("trust", request.trustAnchor(directory)));
         if (files.size() > 1) {
             out.println(messages.format("file", file.name()));
@@ -230,7 +232,8 @@ public final class VerifyCommand {
         }
         CertificationPolicy policy = load(directory, request.policy(), CertificationPolicy::parse, "error.sealing")
                 .orElseThrow(() -> new CannotVerifyException("error.trust", "--policy", "certification.policy"));
-        boolean certified = new VerifyCertificateCommand(messages, out, request.zone().orElse(DEFAULT_ZONE))
+        boolean certified = new VerifyCertificateCommand(
+                        messages, out, request.zone().orElse(DEFAULT_ZONE))
                 .check(file, policy, loadModel(directory, request));
         printHeading("trust", request.trustAnchor(directory));
         return certified;
@@ -373,7 +376,8 @@ public final class VerifyCommand {
         if (request.key().isPresent()) {
             return List.of(parseKey(request.key().get()));
         }
-        Path file = directory.resolve(request.keyFile().orElseThrow(() -> new CannotVerifyException("error.trust", "--policy", "log.policy")));
+        Path file = directory.resolve(request.keyFile()
+                .orElseThrow(() -> new CannotVerifyException("error.trust", "--policy", "log.policy")));
         List<VerifierKey> keys = new ArrayList<>();
         for (String line : new String(read(file), StandardCharsets.UTF_8).split("\\R")) {
             if (!line.isBlank() && !line.startsWith("#")) {

@@ -1,7 +1,5 @@
 package org.chancery.audit;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.EnumSet;
@@ -11,6 +9,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.ledger.verify.CanonicalParser;
 import org.chancery.ledger.verify.SignatureAlgorithm;
 
@@ -68,13 +68,12 @@ record VerifyOptions(
                 entry.map(CanonicalParser::number).orElseGet(OptionalLong::empty));
     }
 
-
-
     /** Lists the options that say whom to trust, with absolute paths. */
     String trustAnchor(Path directory) {
         return Stream.of(
                         policy.map(file -> "--policy " + directory.resolve(file).toAbsolutePath()),
-                        keyFile.map(file -> "--key-file " + directory.resolve(file).toAbsolutePath()),
+                        keyFile.map(
+                                file -> "--key-file " + directory.resolve(file).toAbsolutePath()),
                         key.map("--key "::concat))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(", "));

@@ -169,7 +169,8 @@ final class VerifyStatementCommand {
         if (request.key().isPresent()) {
             return List.of(VerifyCommand.parseKey(request.key().get()));
         }
-        Path file = directory.resolve(request.keyFile().orElseThrow(() -> new CannotVerifyException("error.trust", "--key-file", "certification.policy")));
+        Path file = directory.resolve(request.keyFile()
+                .orElseThrow(() -> new CannotVerifyException("error.trust", "--key-file", "certification.policy")));
         List<VerifierKey> keys;
         try {
             keys = ConformanceKeyParser.parse(

@@ -1,6 +1,5 @@
 package org.chancery.audit;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -9,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -66,7 +66,6 @@ class VerifyCommandTest {
         return new Output(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
-
     /** Adds the key file and a witness policy, unless the test gives its own. */
     private List<String> withTrust(String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
@@ -75,7 +74,6 @@ class VerifyCommandTest {
         }
         return all.contains("--policy") ? all : ReceiptFixture.WITNESS.cosignFiles(directory, all);
     }
-
 
     @Test
     void receiptOfAnErasureReadsAsItsCertificate() throws IOException {
@@ -186,7 +184,9 @@ class VerifyCommandTest {
         byte[] keyReceipt = log.receipt(20, next.sign(log.store.head(), ReceiptFixture.SIGNED));
         Files.writeString(
                 directory.resolve("log.keys"),
-                new KeyHistory(List.of(ReceiptFixture.WITNESS.cosignOnce(new String(keyReceipt, StandardCharsets.UTF_8)))).text());
+                new KeyHistory(List.of(
+                                ReceiptFixture.WITNESS.cosignOnce(new String(keyReceipt, StandardCharsets.UTF_8))))
+                        .text());
         Files.writeString(directory.resolve("data/log.vkey"), next.verifierKey().text() + "\n");
         Output output = run(Locale.ENGLISH, "r.receipt", "--keys", "log.keys");
         assertThat(output.out)
@@ -211,7 +211,9 @@ class VerifyCommandTest {
                 added, KeyChangeRecordFixture.approvals(ReceiptFixture.ORIGIN, added, clerk));
         log.store.append(new UUID(9, 9), 3, 20, record.getBytes(StandardCharsets.UTF_8), new byte[0]);
         String keyReceipt = new String(log.receipt(20), StandardCharsets.UTF_8);
-        Files.writeString(directory.resolve("log.keys"), new KeyHistory(List.of(ReceiptFixture.WITNESS.cosignOnce(keyReceipt))).text());
+        Files.writeString(
+                directory.resolve("log.keys"),
+                new KeyHistory(List.of(ReceiptFixture.WITNESS.cosignOnce(keyReceipt))).text());
         Files.write(directory.resolve("n.receipt"), log.receipt(3, next.sign(log.store.head(), ReceiptFixture.SIGNED)));
         Files.writeString(
                 directory.resolve("officers.vkey"),

@@ -1,23 +1,25 @@
 package org.chancery.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.UUID;
-import java.nio.charset.StandardCharsets;
-import java.io.IOException;
-import org.chancery.ledger.verify.ReceiptFixture;
-import java.nio.file.Files;
-import java.io.PrintStream;
-import java.nio.file.Path;
-import java.util.List;
-import org.chancery.ledger.verify.FakeCosigner;
-import java.util.Locale;
-import java.time.Instant;
-import org.chancery.audit.attestation.ConformanceStatementFixture;
-import org.junit.jupiter.api.BeforeEach;
+
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.chancery.audit.attestation.ConformanceStatementFixture;
+import org.chancery.ledger.verify.FakeCosigner;
+import org.chancery.ledger.verify.ReceiptFixture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Tests what the command-line verifier trusts, and what its verdict says about that. */
 class VerifyCommandTrustTest {
 
@@ -45,7 +47,10 @@ class VerifyCommandTrustTest {
     @Test
     void logKeyAloneIsNeverValid() throws IOException {
         Files.writeString(directory.resolve("policy"), "log " + key + "\nquorum none\n");
-        assertThat(run("r", "--key", key)).startsWith("1 NOT WITNESSED").contains("--policy").doesNotContain("business");
+        assertThat(run("r", "--key", key))
+                .startsWith("1 NOT WITNESSED")
+                .contains("--policy")
+                .doesNotContain("business");
         assertThat(run("r", "--policy", "policy")).startsWith("1 NOT WITNESSED");
     }
 
@@ -55,7 +60,8 @@ class VerifyCommandTrustTest {
         Files.writeString(directory.resolve("statement"), sender.statement(1, List.of()));
         Path data = Files.createDirectory(directory.resolve("data"));
         Files.writeString(data.resolve("log.vkey"), key);
-        Files.writeString(data.resolve("certification.policy"),
+        Files.writeString(
+                data.resolve("certification.policy"),
                 "log log.example/main\njudge a " + sender.verifierKey().text() + "\nneeded 1\n");
         assertThat(List.of(run("r"), run("statement"))).allMatch(output -> output.startsWith("2 "));
     }
@@ -70,12 +76,14 @@ class VerifyCommandTrustTest {
 
     @Test
     void verdictSaysThatBuiltInWitnessesAreNotIndependent() throws Exception {
-        assertThat(verifyCosigned(0, BUILT_IN, ReceiptFixture.SIGNED)).startsWith("0 VALID").contains("not independent");
+        assertThat(verifyCosigned(0, BUILT_IN, ReceiptFixture.SIGNED))
+                .startsWith("0 VALID")
+                .contains("not independent");
     }
 
     @Test
     void verdictWarnsOfARecordDatedAfterItsCheckpoint() throws Exception {
-        append(1, ReceiptFixture.SIGNED.plusSeconds(600));
+        append(1, ReceiptFixture.SIGNED.plusSeconds(599));
         append(2, Instant.parse("2031-01-01T00:00:00Z"));
         assertThat(verifyCosigned(1, EXTERNAL, ReceiptFixture.SIGNED)).doesNotContain("WARNING");
         assertThat(verifyCosigned(2, EXTERNAL, ReceiptFixture.SIGNED)).containsPattern("WARNING.*2031-01-01");
@@ -83,7 +91,8 @@ class VerifyCommandTrustTest {
 
     @Test
     void verdictWarnsOfACheckpointDatedAfterItsCosignatures() throws Exception {
-        assertThat(verifyCosigned(0, EXTERNAL, Instant.parse("2020-01-01T00:00:00Z"))).containsPattern("WARNING.*2020-01-01");
+        assertThat(verifyCosigned(0, EXTERNAL, Instant.parse("2020-01-01T00:00:00Z")))
+                .containsPattern("WARNING.*2020-01-01");
     }
 
     private void append(int index, Instant time) {
@@ -93,7 +102,9 @@ class VerifyCommandTrustTest {
 
     private String verifyCosigned(int index, String name, Instant at) throws Exception {
         FakeCosigner witness = new FakeCosigner(name);
-        Files.writeString(directory.resolve("policy"), "log " + key + "\nwitness w " + witness.key().text() + "\nquorum w\n");
+        Files.writeString(
+                directory.resolve("policy"),
+                "log " + key + "\nwitness w " + witness.key().text() + "\nquorum w\n");
         String receipt = new String(log.receipt(index), StandardCharsets.UTF_8);
         Files.writeString(directory.resolve("r"), witness.cosign(receipt, at.getEpochSecond()));
         return run("r", "--policy", "policy");

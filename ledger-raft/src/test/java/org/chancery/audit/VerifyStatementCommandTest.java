@@ -1,6 +1,5 @@
 package org.chancery.audit;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -9,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.chancery.audit.attestation.ConformanceStatementFixture;
@@ -44,10 +44,10 @@ class VerifyStatementCommandTest {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         PrintStream both = new PrintStream(text, true, StandardCharsets.UTF_8);
         List<String> all = new ArrayList<>(List.of(arguments));
-if (!all.contains("--key") && !all.contains("--key-file")) {
-all.addAll(List.of("--key-file", "data/certification.policy"));
-}
-int code = new VerifyCommand(locale, both, both).run(directory, all);
+        if (!all.contains("--key") && !all.contains("--key-file")) {
+            all.addAll(List.of("--key-file", "data/certification.policy"));
+        }
+        int code = new VerifyCommand(locale, both, both).run(directory, all);
         return new Output(code, text.toString(StandardCharsets.UTF_8));
     }
 

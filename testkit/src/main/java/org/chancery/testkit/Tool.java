@@ -33,6 +33,9 @@ public enum Tool {
     /** {@link #path} is the {@code node} command. The tests install their packages with npm. */
     NODE("Node.js 20.18 or newer with npm", "see https://nodejs.org/en/download", ToolLocator::node),
 
+    /** {@link #path} is the {@code age} command, with {@code age-keygen} beside it. */
+    AGE("age", "apt-get install age", () -> program("age")),
+
     SUMO("SUMO", "apt-get install --no-install-recommends sumo", ToolLocator::sumo),
 
     /** {@link #path} is the broker. Its command-line clients are on {@code PATH}. */

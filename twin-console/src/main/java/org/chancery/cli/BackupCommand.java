@@ -7,10 +7,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.chancery.DataDirectory;
 import org.chancery.OfflineNode;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.backup.BackupEncryption;
 import org.chancery.ledger.raft.backup.LedgerBackup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,6 +25,10 @@ final class BackupCommand implements Callable<Integer> {
 
     static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss VV");
 
+    /** Matches a setting that is a secret, or a URL that contains one. */
+    private static final Pattern CREDENTIAL =
+            Pattern.compile("(?i)(password|secret|token|pin)=|://[^/]*@|AGE-SECRET-KEY");
+
     @Parameters(paramLabel = "BACKUP", description = "The backup directory. An existing backup gets only new entries.")
     private Path backup;
 
@@ -31,6 +37,12 @@ final class BackupCommand implements Callable<Integer> {
             paramLabel = "FILE",
             description = "Also write the personal data keys to this file. The backup never contains them.")
     private Optional<Path> subjectKeys = Optional.empty();
+
+    @Option(
+            names = "--recipient",
+            paramLabel = "KEY",
+            description = "The age public key to encrypt to. Default: `chancery.backup.recipient`.")
+    private Optional<String> recipient = Optional.empty();
 
     @Mixin
     private NodeOptions options;
@@ -54,12 +66,16 @@ final class BackupCommand implements Callable<Integer> {
 
     /** A backup needs running voters, so the voters of a stopped node are started temporarily. */
     private LedgerBackup.BackupResult createBackup(OfflineNode offline) throws IOException {
+        String key = recipient.orElse(offline.properties().backup().recipient());
+        if (!BackupEncryption.isRecipient(key)) {
+            throw terminal.failure("backup.no-recipient");
+        }
         try (DataDirectory directory =
                         DataDirectory.acquire(offline.properties().data());
                 LedgerNode ledgerNode = offline.startLedger(directory)) {
-            return LedgerBackup.create(offline.ledgerConfig(), backup, subjectKeys, exportSettings());
+            return LedgerBackup.create(offline.ledgerConfig(), backup, key, subjectKeys, exportSettings());
         } catch (DataDirectory.InUseException running) {
-            return LedgerBackup.create(offline.ledgerConfig(), backup, subjectKeys, exportSettings());
+            return LedgerBackup.create(offline.ledgerConfig(), backup, key, subjectKeys, exportSettings());
         }
     }
 
@@ -68,8 +84,10 @@ final class BackupCommand implements Callable<Integer> {
         return terminal.environment().entrySet().stream()
                 .filter(entry ->
                         entry.getKey().startsWith("CHANCERY_") || entry.getKey().equals("SPRING_PROFILES_ACTIVE"))
-                .filter(entry ->
-                        !entry.getKey().endsWith("PASSWORD") && !entry.getKey().equals("CHANCERY_DATA"))
+                .filter(entry -> !CREDENTIAL
+                                .matcher(entry.getKey() + "=" + entry.getValue())
+                                .find()
+                        && !entry.getKey().equals("CHANCERY_DATA"))
                 .sorted(Map.Entry.comparingByKey())
                 .map(entry -> entry.getKey() + "=" + entry.getValue() + "\n")
                 .collect(Collectors.joining());

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.DataDirectory;
+import org.chancery.OfflineNode;
 import org.chancery.StartupDiagnostics;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.security.DemoAccounts;
@@ -131,6 +132,9 @@ final class ClusterCommand extends ServerCommand {
     }
 
     private void bootstrap() throws IOException {
+        try (OfflineNode settings = new OfflineNode("--spring.profiles.active=" + profile)) {
+            IntStream.rangeClosed(1, nodes).mapToObj(this::nodeDirectory).forEach(settings::unlockKeystores);
+        }
         List<ClusterSetup.NodeSpec> specs = new ArrayList<>();
         Set<Integer> ports = freePorts();
         for (int raft : ports) {

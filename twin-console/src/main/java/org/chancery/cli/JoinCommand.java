@@ -5,9 +5,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.chancery.DataDirectory;
+import org.chancery.OfflineNode;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.ledger.raft.cluster.PendingJoin;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -43,6 +45,9 @@ final class JoinCommand implements Callable<Integer> {
     @Option(names = "--renew", description = "Give a stopped node a new key and certificate instead.")
     private boolean renew;
 
+    @Mixin
+    private SettingOptions settings;
+
     private final CliTerminal terminal;
 
     JoinCommand(CliTerminal terminal) {
@@ -55,7 +60,9 @@ final class JoinCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "Specify either --cluster and --address, or --renew");
         }
         data = data.toAbsolutePath();
-        try (DataDirectory directory = DataDirectory.acquire(data)) {
+        try (DataDirectory directory = DataDirectory.acquire(data);
+                OfflineNode offline = settings.load(data)) {
+            offline.unlockKeystores(data);
             PendingJoin join = renew ? ClusterSetup.renew(directory.path()) : startJoin();
             terminal.print("join.request", join.change(), join.fingerprint());
             if (!join.await(APPROVAL_TIMEOUT)) {

@@ -20,6 +20,13 @@ final class RestoreCommand implements Runnable {
     @Option(names = "--data", paramLabel = "DIR", required = true, description = "The new data directory.")
     private Path data;
 
+    @Option(
+            names = "--identity",
+            paramLabel = "FILE",
+            required = true,
+            description = "The age private key of the backup.")
+    private Path identity;
+
     @Option(names = "--subject-keys", paramLabel = "FILE", description = "The personal data keys written by `backup`.")
     private Optional<Path> subjectKeys = Optional.empty();
 
@@ -42,7 +49,7 @@ final class RestoreCommand implements Runnable {
     public void run() {
         try (OfflineNode offline = settings.load(data)) {
             LedgerBackup.RestoreOptions options = new LedgerBackup.RestoreOptions(standalone, subjectKeys, checkpoint);
-            printResult(LedgerBackup.restore(backup, offline.ledgerConfig(), options), offline.properties());
+            printResult(LedgerBackup.restore(backup, identity, offline.ledgerConfig(), options), offline.properties());
         }
     }
 

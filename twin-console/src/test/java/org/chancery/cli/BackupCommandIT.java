@@ -30,6 +30,7 @@ import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.backup.BackupKeyFixture;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,8 +75,19 @@ class BackupCommandIT {
     private CommandResult run(Locale locale, String... arguments) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-        Map<String, String> environment =
-                Map.of("CHANCERY_ZONE", "Asia/Shanghai", "CHANCERY_DATABASE_PASSWORD", "secret", "HOME", "/root");
+        Map<String, String> environment = Map.of(
+                "CHANCERY_ZONE",
+                "Asia/Shanghai",
+                "CHANCERY_DATABASE_PASSWORD",
+                "secret",
+                "CHANCERY_KEYSTORE_SECRET",
+                "s",
+                "CHANCERY_API_TOKEN",
+                "t",
+                "CHANCERY_DATABASE_URL",
+                "jdbc:postgresql://db/c?password=p",
+                "HOME",
+                "/root");
         int code = ChanceryCommand.create(new CliTerminal(locale, out, out, environment, Optional::empty))
                 .execute(arguments);
         return new CommandResult(code, output.toString(StandardCharsets.UTF_8));
@@ -139,7 +151,13 @@ class BackupCommandIT {
         Path data = temp.resolve("data");
         String backup = temp.resolve("backup").toString();
         String subjectKeys = temp.resolve("person-keys").toString();
-        assertThat(run(Locale.ENGLISH, "backup", backup, "--data", data.toString())
+        assertThat(run(
+                                Locale.ENGLISH,
+                                "backup",
+                                backup,
+                                "--recipient=" + BackupKeyFixture.in(temp).recipient(),
+                                "--data",
+                                data.toString())
                         .text())
                 .contains("There is no ledger in");
         String number;
@@ -150,13 +168,29 @@ class BackupCommandIT {
                     .start(FOUNDER, "permit", Map.of("company", "天山乳业", "citizen", "650102199003074516"), "key"));
             attach(engine, number);
             quorum.ledger().receipt(quorum.ledger().head().size() - 1);
-            CommandResult output = run(Locale.ENGLISH, "backup", backup, "--data", data.toString());
+            CommandResult output = run(
+                    Locale.ENGLISH,
+                    "backup",
+                    backup,
+                    "--recipient=" + BackupKeyFixture.in(temp).recipient(),
+                    "--data",
+                    data.toString());
             assertThat(output.code).as(output.text).isZero();
             assertThat(output.text).contains("THE PERSONAL DATA KEYS ARE NOT IN IT");
         }
+        assertThat(run(Locale.ENGLISH, "backup", backup, "--data", data.toString())
+                        .text())
+                .contains("no valid public key");
         // The node is stopped now, so the command starts it for the backup.
-        CommandResult output =
-                run(Locale.CHINA, "backup", backup, "--data", data.toString(), "--subject-keys", subjectKeys);
+        CommandResult output = run(
+                Locale.CHINA,
+                "backup",
+                backup,
+                "--recipient=" + BackupKeyFixture.in(temp).recipient(),
+                "--data",
+                data.toString(),
+                "--subject-keys",
+                subjectKeys);
         assertThat(output.code).as(output.text).isZero();
         assertThat(output.text).contains("已备份", "个人密钥已写入 " + subjectKeys);
 
@@ -165,6 +199,7 @@ class BackupCommandIT {
                 Locale.ENGLISH,
                 "restore",
                 backup,
+                "--identity=" + BackupKeyFixture.in(temp).identity(),
                 "--data",
                 whole,
                 "--subject-keys",
@@ -177,7 +212,14 @@ class BackupCommandIT {
                 .doesNotContain("CANNOT BE READ");
         assertThat(Files.readString(temp.resolve("whole/settings.env"))).isEqualTo("CHANCERY_ZONE=Asia/Shanghai\n");
         assertThat(readCitizenField("whole", number)).contains("650102199003074516");
-        assertThat(run(Locale.ENGLISH, "restore", backup, "--data", whole).text())
+        assertThat(run(
+                                Locale.ENGLISH,
+                                "restore",
+                                backup,
+                                "--identity=" + BackupKeyFixture.in(temp).identity(),
+                                "--data",
+                                whole)
+                        .text())
                 .contains("is not empty");
         assertThat(CommandRun.of("audit", "--data", whole).exit()).isEqualTo(ExitCodes.OK);
 
@@ -185,6 +227,7 @@ class BackupCommandIT {
                 Locale.CHINA,
                 "restore",
                 backup,
+                "--identity=" + BackupKeyFixture.in(temp).identity(),
                 "--data",
                 temp.resolve("unread").toString());
         assertThat(output.text).contains("之后记录的内容已丢失", "个人信息无法读取");
@@ -201,12 +244,21 @@ class BackupCommandIT {
                 Locale.ENGLISH,
                 "backup",
                 backup,
+                "--recipient=" + BackupKeyFixture.in(temp).recipient(),
                 "--data",
                 temp.resolve("data").toString(),
                 "--subject-keys",
                 subjectKeys);
         assertThat(made.code).as(made.text).isZero();
-        CommandResult restored = run(Locale.ENGLISH, "restore", backup, "--data", whole, "--subject-keys", subjectKeys);
+        CommandResult restored = run(
+                Locale.ENGLISH,
+                "restore",
+                backup,
+                "--identity=" + BackupKeyFixture.in(temp).identity(),
+                "--data",
+                whole,
+                "--subject-keys",
+                subjectKeys);
         assertThat(restored.code).as(restored.text).isZero();
         assertThat(readCitizenField("whole", number)).contains("650102199003074516");
 

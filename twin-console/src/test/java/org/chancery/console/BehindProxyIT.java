@@ -3,6 +3,8 @@ package org.chancery.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -10,11 +12,14 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.Application;
+import org.chancery.audit.VerifyCommand;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.UserAccount;
 import org.chancery.engine.Actor.Role;
@@ -57,7 +62,11 @@ class BehindProxyIT {
 
     private static ConfigurableApplicationContext start(String profile) {
         return SpringApplication.run(
-                Application.class, "--server.port=0", "--spring.profiles.active=" + profile, "--chancery.data=" + data);
+                Application.class,
+                "--server.port=0",
+                "--spring.profiles.active=" + profile,
+                "--chancery.data=" + data,
+                "--chancery.keystore.secret=" + "0123456789abcdef".repeat(2));
     }
 
     @AfterAll
@@ -83,6 +92,31 @@ class BehindProxyIT {
         Files.writeString(data.resolve("officers.vkey"), "# nobody yet\n");
         assertThat(get("/officers.vkey").body()).isEqualTo("# nobody yet\n");
         Files.delete(data.resolve("officers.vkey"));
+    }
+
+    @Test
+    void publishedPolicyRequiresTheWitnessesOfASingleNodeWhichAreNotIndependent(@TempDir Path files) throws Exception {
+        Path policy = Files.writeString(
+                files.resolve("log.policy"), get("/log.policy").body());
+        assertThat(policy).content().contains("group witnesses all witness-1 witness-2\nquorum witnesses\n");
+        Path receipt = Files.writeString(
+                files.resolve("receipt"), get("/api/receipts/0").body());
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+        VerifyCommand.run(Locale.ENGLISH, out, out, List.of(receipt.toString(), "--policy", policy.toString()));
+        assertThat(output.toString(StandardCharsets.UTF_8)).startsWith("VALID").contains("not independent");
+    }
+
+    @Test
+    void noKeystoreOpensWithTheFileBesideIt() throws Exception {
+        for (String key :
+                List.of("voter-1/keys/log", "voter-2/keys/log", "voter-1/keys/member", "witness-1/keys/witness")) {
+            char[] password =
+                    Files.readString(data.resolve(key + ".p12.password")).toCharArray();
+            assertThatThrownBy(() ->
+                            KeyStore.getInstance(data.resolve(key + ".p12").toFile(), password))
+                    .hasMessageContaining("password was incorrect");
+        }
     }
 
     @Test

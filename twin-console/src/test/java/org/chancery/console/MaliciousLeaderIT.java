@@ -1,6 +1,5 @@
 package org.chancery.console;
 
-import org.chancery.console.api.LogKeyFile;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,6 +27,7 @@ import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.cli.CommandRun;
+import org.chancery.console.api.LogKeyFile;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseCertificationService.State;

@@ -1,6 +1,5 @@
 package org.chancery.console;
 
-import org.chancery.console.api.LogKeyFile;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,6 +22,7 @@ import java.time.ZoneId;
 import java.util.Base64;
 import java.util.regex.Pattern;
 import org.chancery.audit.CaseProofPage;
+import org.chancery.console.api.LogKeyFile;
 import org.chancery.engine.Engine;
 import org.chancery.engine.IntegrityService;
 import org.chancery.engine.h2.H2Directory;
@@ -121,15 +121,17 @@ class ScreensIT {
         page.locator("#receipt-file").setInputFiles(file);
         page.locator("[data-verdict=done]").waitFor();
         screens.check(page, "verify-valid", language);
-page.locator("[data-verdict=done]").getByText(language.equals("en") ? "not independent" : "不独立").waitFor();
-String logSignatureOnly = receipt.text().replaceAll("— \\S+/witness-.*\n", "");
-page.locator("#receipt-file").setInputFiles(Files.writeString(data.resolve("bare.receipt"), logSignatureOnly));
-page.getByText(language.equals("en") ? "Not witnessed" : "见证不足").waitFor();
-screens.check(page, "verify-unwitnessed", language);
+        page.locator("[data-verdict=done]")
+                .getByText(language.equals("en") ? "not independent" : "不独立")
+                .waitFor();
+        String logSignatureOnly = receipt.text().replaceAll("— \\S+/witness-.*\n", "");
+        page.locator("#receipt-file").setInputFiles(Files.writeString(data.resolve("bare.receipt"), logSignatureOnly));
+        page.getByText(language.equals("en") ? "Not witnessed" : "见证不足").waitFor();
+        screens.check(page, "verify-unwitnessed", language);
         Path forged =
                 Files.writeString(data.resolve("forged.receipt"), receipt.text().replaceFirst("\"v\":\\d", "\"v\":9"));
         page.locator("#receipt-file").setInputFiles(forged);
-page.getByText("forged.receipt").waitFor();
+        page.getByText("forged.receipt").waitFor();
         page.locator("[data-verdict=problem]").waitFor();
         screens.check(page, "verify-altered", language);
         page.locator(".key-box summary").click();
@@ -148,8 +150,8 @@ page.getByText("forged.receipt").waitFor();
                 .cases()
                 .proofPage(RegistrationCaseFixture.actor(console, "founder"), openCase.number());
         String policy = console.bean(LogKeyFile.class).policy();
-        Path file =
-                Files.writeString(data.resolve("case.html"), whole.html("https://permits.example/verify", policy, ZONE));
+        Path file = Files.writeString(
+                data.resolve("case.html"), whole.html("https://permits.example/verify", policy, ZONE));
         page.navigate(file.toUri().toString());
         page.locator("[data-verdict=done]").waitFor();
         screens.check(page, "page-valid", language);
@@ -170,13 +172,13 @@ page.getByText("forged.receipt").waitFor();
         assertNoPageProblems();
     }
 
-
     @ParameterizedTest
     @ValueSource(strings = {"zh-CN", "en"})
     void receiptThatIsNotWitnessedYetCanBeDownloadedLater(String language) throws Exception {
         Page page = openPage("founder", language);
         page.navigate("cases/" + openCase.number());
-        Locator link = page.locator("a[href^='receipts/" + openCase.number() + "/']:visible").first();
+        Locator link = page.locator("a[href^='receipts/" + openCase.number() + "/']:visible")
+                .first();
         link.waitFor();
         page.evaluate("() => { const real = fetch; fetch = async () => { fetch = real; return { status: 503 }; }; }");
         link.click();
@@ -185,7 +187,6 @@ page.getByText("forged.receipt").waitFor();
         assertThat(page.waitForDownload(link::click).path()).content().startsWith("chancery receipt");
         assertThat(page.locator(".receipt-pending").count()).isZero();
     }
-
 
     private static long lastLeaf() {
         return console.bean(Engine.class)

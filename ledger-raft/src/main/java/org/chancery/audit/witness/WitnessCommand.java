@@ -21,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.chancery.audit.conformance.ConformanceCheckerFactory;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.log.KeystoreSecret;
 import org.chancery.ledger.verify.SiblingLogs;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.witness.BoundedHttpClient;
@@ -85,8 +86,7 @@ public final class WitnessCommand implements Callable<Integer> {
         System.setProperty("sun.net.httpserver.maxReqTime", "30");
         System.setProperty("sun.net.httpserver.maxRspTime", "30");
         Runtime.getRuntime().addShutdownHook(new Thread(stopped::countDown));
-        try (Witness witness =
-                Witness.open(options.data, options.org, withShards(loadKeys(), options.logs), Clock.systemUTC())) {
+        try (Witness witness = openWitness(withShards(loadKeys(), options.logs))) {
             out.println(messages.format(
                     "ready",
                     options.org,
@@ -101,6 +101,12 @@ public final class WitnessCommand implements Callable<Integer> {
             err.println(messages.format("error.start", e.getMessage()));
             return NOT_STARTED;
         }
+    }
+
+    private Witness openWitness(List<VerifierKey> logs) {
+        options.secretFile.ifPresent(
+                file -> KeystoreSecret.read(file, options.data).applyTo(options.data));
+        return Witness.open(options.data, options.org, logs, Clock.systemUTC());
     }
 
     private int serve(Witness witness) throws StartupException {

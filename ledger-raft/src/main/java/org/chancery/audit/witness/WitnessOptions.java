@@ -42,6 +42,13 @@ final class WitnessOptions {
             description = "The witness's state. Never restore an older copy. Default: `witness`.")
     Path data = Path.of("witness");
 
+    @Option(
+            names = "--secret-file",
+            paramLabel = "FILE",
+            defaultValue = "${env:CHANCERY_KEYSTORE_SECRETFILE}",
+            description = "The keystore secret, outside `DIR`. Default: `CHANCERY_KEYSTORE_SECRETFILE`.")
+    Optional<Path> secretFile = Optional.empty();
+
     @Option(names = "--key", paramLabel = "VKEY", description = "The log's verifier key.")
     Optional<String> key = Optional.empty();
 

@@ -4,7 +4,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -30,8 +29,7 @@ import org.chancery.ledger.verify.SignatureAlgorithm;
  * A named, file-based key that signs notes; Ed25519 by default.
  *
  * <p>The key is stored in a PKCS#12 file, and its password in {@code <file>.password}. Both are rejected unless they
- * are owner-only. The password protects against a leak of the key file alone, not against access to the whole
- * directory. Thread-safe.
+ * are owner-only. A {@link KeystoreSecret} protects the password. Thread-safe.
  */
 public final class FileSigningKey implements NoteSigner {
 
@@ -82,7 +80,7 @@ public final class FileSigningKey implements NoteSigner {
             if (!Files.exists(file)) {
                 create(provider, role, name).writeTo(file);
             }
-            char[] password = decodePassword(OwnerOnlyFile.read(passwordFile));
+            char[] password = KeystoreSecret.unwrapPassword(file, OwnerOnlyFile.read(passwordFile));
             KeyStore store = provider.newKeyStore();
             store.load(new ByteArrayInputStream(OwnerOnlyFile.read(file)), password);
             return new FileSigningKey(provider, store, role, password, name);
@@ -175,16 +173,12 @@ public final class FileSigningKey implements NoteSigner {
     private void writeTo(Path file) throws IOException, GeneralSecurityException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         store.store(bytes, password);
-        OwnerOnlyFile.write(passwordFile(file), new String(password).getBytes(StandardCharsets.US_ASCII));
+        OwnerOnlyFile.write(passwordFile(file), KeystoreSecret.wrapPassword(file, new String(password)));
         OwnerOnlyFile.write(file, bytes.toByteArray());
     }
 
     /** Returns the file that holds a key file's password. */
     public static Path passwordFile(Path file) {
         return file.resolveSibling(file.getFileName() + ".password");
-    }
-
-    private static char[] decodePassword(byte[] ascii) {
-        return new String(ascii, StandardCharsets.US_ASCII).strip().toCharArray();
     }
 }

@@ -3,6 +3,8 @@ package org.chancery.ledger.log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,7 +16,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /** Reads and writes owner-only files. Writes are atomic; reads reject files that others can access. */
-final class OwnerOnlyFile {
+public final class OwnerOnlyFile {
 
     private static final Set<PosixFilePermission> OWNER =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
@@ -41,6 +43,14 @@ final class OwnerOnlyFile {
         new FileSystemDiskIo(directory).syncDirectory(directory);
     }
 
+    /** Like {@link #write}, but fails if the file exists. */
+    public static void create(Path file, String text) throws IOException {
+        if (Files.exists(file)) {
+            throw new FileAlreadyExistsException(file.toString());
+        }
+        write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
     /** @throws IOException also if anyone but the owner can read or modify the file */
     static byte[] read(Path file) throws IOException {
         if (isPosix(file)) {
@@ -59,7 +69,7 @@ final class OwnerOnlyFile {
                 : new FileAttribute<?>[0];
     }
 
-    private static boolean isPosix(Path path) {
+    static boolean isPosix(Path path) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

@@ -113,7 +113,6 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
         return new WitnessPolicy(List.of(), witnesses, new Quorum.Threshold(needed, members));
     }
 
-
     /** Returns whether the quorum is other than {@code none}. */
     public boolean requiresWitnesses() {
         return !(quorum instanceof Quorum.None);
@@ -126,7 +125,6 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
                 .collect(Collectors.toMap(Witness::label, witness -> Instant.EPOCH));
         return quorum.metSince(signed).isPresent();
     }
-
 
     /** Evaluates a checkpoint's cosignatures, without checking the log's own signature. */
     public Evaluation evaluate(SignedNote checkpoint) {

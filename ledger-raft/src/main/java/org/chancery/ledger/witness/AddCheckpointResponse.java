@@ -24,7 +24,7 @@ public sealed interface AddCheckpointResponse {
         FALSE_EMPTY_ROOT(422, "a log without entries has the root of the empty tree"),
         NOT_CONSISTENT(422, "the proof does not lead from what was cosigned last to this checkpoint"),
         NOT_COMMITTED(422, "its node has not committed these entries; it may still be catching up"),
- SPLIT_VIEW(409, "the log signed another root for a size that was cosigned already; both are kept as proof");
+        SPLIT_VIEW(409, "the log signed another root for a size that was cosigned already; both are kept as proof");
 
         private final int status;
         private final String text;

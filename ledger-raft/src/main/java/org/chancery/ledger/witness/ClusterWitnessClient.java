@@ -1,18 +1,18 @@
 package org.chancery.ledger.witness;
 
-import org.chancery.ledger.TreeHead;
-import java.util.concurrent.locks.LockSupport;
-import org.chancery.ledger.verify.MalformedTextException;
-import java.util.function.Function;
-import org.chancery.ledger.log.LogStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.verify.CanonicalParser;
+import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.WitnessKey;
 
 /**
@@ -37,7 +37,9 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
     /** Exposes the local witness to the other nodes. */
     static void serve(ClusterMessaging messaging, Witness witness, Function<String, LogStore> replicas) {
         WitnessResources files = new WitnessResources(witness);
-        messaging.registerHandler(TOPIC, body -> encode(cosignIfCommitted(witness, body, replicas)).getBytes(StandardCharsets.UTF_8));
+        messaging.registerHandler(
+                TOPIC,
+                body -> encode(cosignIfCommitted(witness, body, replicas)).getBytes(StandardCharsets.UTF_8));
         messaging.registerHandler(
                 FILE_TOPIC,
                 path -> files.read(new String(path, StandardCharsets.UTF_8))
@@ -46,12 +48,12 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
                         .getBytes(StandardCharsets.UTF_8));
     }
 
-
     /**
      * Cosigns only trees that this node holds itself. Consistency is not enough: every member has the log key, and
      * could append a forged record to its own copy of the log (I4).
      */
-    private static AddCheckpointResponse cosignIfCommitted(Witness witness, byte[] body, Function<String, LogStore> replicas) {
+    private static AddCheckpointResponse cosignIfCommitted(
+            Witness witness, byte[] body, Function<String, LogStore> replicas) {
         try {
             AddCheckpointRequest request = AddCheckpointRequest.parse(body);
             String origin = request.checkpoint().origin();
@@ -60,7 +62,9 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
                 return new AddCheckpointResponse.Rejected(unsigned.get());
             }
             // The witness itself rejects a second root for a size that it has cosigned, and keeps the evidence.
-            boolean splitView = witness.cosignedHead(origin).filter(last -> CheckpointValidator.isSplitView(request.head(), last)).isPresent();
+            boolean splitView = witness.cosignedHead(origin)
+                    .filter(last -> CheckpointValidator.isSplitView(request.head(), last))
+                    .isPresent();
             return splitView || awaitCommitted(request.head(), replicas.apply(origin))
                     ? witness.addCheckpoint(request)
                     : new AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason.NOT_COMMITTED);
@@ -77,9 +81,8 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
         return replica.size() >= head.size() && replica.root(head.size()).equals(head.root());
     }
 
-
     private static String encode(AddCheckpointResponse response) {
- return switch (response) {
+        return switch (response) {
             case AddCheckpointResponse.Cosigned(var signature) -> OK + signature.line();
             case AddCheckpointResponse.Conflict(long size) -> "409\n" + size;
             case AddCheckpointResponse.Rejected(var reason) -> reason.status() + "\n" + reason.text();

@@ -1,16 +1,16 @@
 package org.chancery.ledger.witness;
 
-import java.util.function.Function;
-import org.chancery.ledger.log.LogStore;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Function;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.WitnessStatus;
+import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
 
@@ -56,7 +56,12 @@ public final class ClusterWitnessSetup {
      * @param replicas returns this node's committed entries of the log with an origin, or throws a {@link LedgerException}
      */
     public static WitnessRegistry start(
-            Path data, int number, VerifierKey log, Clock clock, ClusterMessaging messaging, Function<String, LogStore> replicas) {
+            Path data,
+            int number,
+            VerifierKey log,
+            Clock clock,
+            ClusterMessaging messaging,
+            Function<String, LogStore> replicas) {
         List<WitnessClient> open = new ArrayList<>();
         List<WitnessStatus> unavailable = new ArrayList<>();
         try {
@@ -66,14 +71,14 @@ public final class ClusterWitnessSetup {
         } catch (LedgerException e) {
             unavailable.add(LocalWitnessSetup.unavailable(LocalWitnessSetup.name(log, number), e));
         }
-        LocalWitnessSetup.readPolicy(data).ifPresent(policy -> open.addAll(peerWitnesses(policy, log, number, messaging)));
+        LocalWitnessSetup.readPolicy(data)
+                .ifPresent(policy -> open.addAll(peerWitnesses(policy, log, number, messaging)));
         return LocalWitnessSetup.createRegistry(data, log, open, unavailable, IDLE_INTERVAL);
     }
 
-
-
     /** Returns the other cluster nodes' witnesses that the policy lists. */
-    private static List<WitnessClient> peerWitnesses(WitnessPolicy policy, VerifierKey log, int own, ClusterMessaging messaging) {
+    private static List<WitnessClient> peerWitnesses(
+            WitnessPolicy policy, VerifierKey log, int own, ClusterMessaging messaging) {
         List<WitnessClient> links = new ArrayList<>();
         for (WitnessPolicy.Witness witness : policy.witnesses()) {
             String prefix = LocalWitnessSetup.name(log, 0).replaceAll("0$", "");

@@ -1,14 +1,12 @@
 package org.chancery.ledger.witness;
 
-import java.util.NavigableMap;
-import java.util.TreeMap;
-import org.chancery.ledger.verify.WitnessPolicy;
-import java.util.Map;
-import java.util.function.LongSupplier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -16,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.ledger.CheckerFailure;
@@ -27,6 +26,7 @@ import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.verify.WitnessPolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,9 +53,9 @@ public class CosignatureCollector implements WitnessService, AutoCloseable {
     private static final int RETAINED_CHECKPOINTS = 32;
 
     /** Once a caller has waited in vain, others wait only this long, so that an outage ties up few threads. */
-private static final Duration OUTAGE_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration OUTAGE_TIMEOUT = Duration.ofMillis(500);
 
-private static final long POLL_MILLIS = 20;
+    private static final long POLL_MILLIS = 20;
 
     private final String origin;
     private final Duration interval;
@@ -74,7 +74,7 @@ private static final long POLL_MILLIS = 20;
     private final NavigableMap<Long, Checkpoint> witnessed = new TreeMap<>();
 
     private int quorumWaiters;
-private boolean quorumOutage;
+    private boolean quorumOutage;
     private long awaitedSize;
     private boolean closed;
 
@@ -146,7 +146,7 @@ private boolean quorumOutage;
         clientStates.forEach(one -> one.client().local().ifPresent(witness -> witness.setLogKeys(log)));
         signedByCurrentKey = checkpoint -> isSigned(checkpoint, log);
         cosigned = cosigned.filter(signedByCurrentKey);
- witnessed.values().removeIf(signedByCurrentKey.negate());
+        witnessed.values().removeIf(signedByCurrentKey.negate());
         offered = offered.or(() -> retryOffer); // a pending retry may have needed this key
         notifyAll();
     }
@@ -173,7 +173,6 @@ private boolean quorumOutage;
         return cosigned.filter(checkpoint -> checkpoint.head().size() >= size);
     }
 
-
     final synchronized void setPolicy(WitnessPolicy required) {
         policy = Optional.of(required);
     }
@@ -187,7 +186,7 @@ private boolean quorumOutage;
      */
     public final synchronized Optional<Checkpoint> awaitQuorum(long size, LongSupplier localSize, Duration timeout) {
         long deadline = System.nanoTime() + (quorumOutage ? OUTAGE_TIMEOUT : timeout).toNanos();
-quorumWaiters++;
+        quorumWaiters++;
         notifyAll();
         try {
             do {
@@ -196,13 +195,12 @@ quorumWaiters++;
                     return Optional.of(latest.getValue());
                 }
             } while (!closed && policy.isPresent() && System.nanoTime() < deadline && pause(POLL_MILLIS));
-quorumOutage = true;
+            quorumOutage = true;
             return Optional.empty();
         } finally {
             quorumWaiters--;
         }
     }
-
 
     @Override
     public final List<WitnessStatus> status() {
@@ -228,7 +226,11 @@ quorumOutage = true;
     /** Waits for the interval, unless a caller needs a larger size or nothing is cosigned yet. */
     private synchronized void awaitNextRound(long size) throws InterruptedException {
         long end = System.nanoTime() + interval.minus(MIN_INTERVAL).toNanos();
-        while (!closed && quorumWaiters == 0 && awaitedSize <= size && cosigned.isPresent() && System.nanoTime() < end) {
+        while (!closed
+                && quorumWaiters == 0
+                && awaitedSize <= size
+                && cosigned.isPresent()
+                && System.nanoTime() < end) {
             TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
         }
     }
@@ -298,7 +300,7 @@ quorumOutage = true;
         List<SignedNote.Signature> lines = CheckpointNote.of(checkpoint).note().signatures();
         if (policy.filter(required -> required.isMetBy(lines)).isPresent()) {
             witnessed.put(checkpoint.head().size(), checkpoint);
-quorumOutage = false;
+            quorumOutage = false;
         }
         if (witnessed.size() > RETAINED_CHECKPOINTS) {
             witnessed.pollFirstEntry();

@@ -76,7 +76,6 @@ public final class LocalWitnessSetup {
         return new WitnessRegistry(data, log, clients, unavailable, all, interval);
     }
 
-
     /** Reads the node's policy; empty if it is missing or unreadable, which {@link #externalWitnesses} reports. */
     static Optional<WitnessPolicy> readPolicy(Path data) {
         try {
@@ -85,7 +84,6 @@ public final class LocalWitnessSetup {
             return Optional.empty();
         }
     }
-
 
     /** Returns the external witnesses: those with a URL in the policy. */
     private static List<HttpWitnessClient> externalWitnesses(Path policy, List<WitnessStatus> unavailable) {

@@ -1,17 +1,17 @@
 package org.chancery.ledger.verify;
 
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Files;
-import java.util.stream.Stream;
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** A witness with a new key that cosigns any input. */
 public final class FakeCosigner {
@@ -20,11 +20,11 @@ public final class FakeCosigner {
     private final WitnessKey key;
 
     public FakeCosigner(String name) {
-try {
-pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-} catch (GeneralSecurityException e) {
-throw new IllegalStateException(e);
-}
+        try {
+            pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
         byte[] encoded = pair.getPublic().getEncoded();
         key = new WitnessKey(name, Arrays.copyOfRange(encoded, encoded.length - 32, encoded.length));
     }
@@ -52,8 +52,6 @@ throw new IllegalStateException(e);
         return key.signatureLine(claimed, signer.sign()).line();
     }
 
-
-
     /**
      * Cosigns the receipt files in a directory, and returns the verifier's arguments with a policy that requires
      * this witness. The policy names no log.
@@ -67,7 +65,8 @@ throw new IllegalStateException(e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return Stream.concat(arguments.stream(), Stream.of("--policy", "fake.policy")).toList();
+        return Stream.concat(arguments.stream(), Stream.of("--policy", "fake.policy"))
+                .toList();
     }
 
     /** Cosigns a receipt just after {@link ReceiptFixture#SIGNED}, unless it is unsigned or already cosigned. */

@@ -95,7 +95,8 @@ class NodeSignatureTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
         String file = writeReceipt(record).getFileName().toString();
-        new VerifyCommand(locale, print, print).run(directory, ReceiptFixture.WITNESS.cosignFiles(directory, List.of(file, "--key-file", "log.vkey")));
+        new VerifyCommand(locale, print, print)
+                .run(directory, ReceiptFixture.WITNESS.cosignFiles(directory, List.of(file, "--key-file", "log.vkey")));
         return out.toString(StandardCharsets.UTF_8);
     }
 

@@ -20,7 +20,7 @@ public final class ReceiptFixture implements AutoCloseable {
 
     public static final FakeCosigner WITNESS = new FakeCosigner("fixture.example/witness");
 
-public final LogSigningKeys key;
+    public final LogSigningKeys key;
     public final LogStore store;
 
     public ReceiptFixture(Path directory, int records) {

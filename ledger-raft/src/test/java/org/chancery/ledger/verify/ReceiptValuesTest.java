@@ -196,7 +196,9 @@ class ReceiptValuesTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
         VerifyCommand command = new VerifyCommand(Locale.ENGLISH, print, print);
-        assertThat(command.run(directory, ReceiptFixture.WITNESS.cosignFiles(directory, List.of("r.receipt", "--key", key)))).isZero();
+        assertThat(command.run(
+                        directory, ReceiptFixture.WITNESS.cosignFiles(directory, List.of("r.receipt", "--key", key))))
+                .isZero();
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .contains("  id: 650102\n  capital: 1,000,000.00\n  name: 云杉 \"<b>\" \n  scope: software\n")
                 .doesNotContain("string:");
@@ -323,7 +325,10 @@ class ReceiptValuesTest {
     }
 
     private String page(Receipt... receipts) {
-        List<String> texts = Stream.of(receipts).map(Receipt::text).map(ReceiptFixture.WITNESS::cosignOnce).toList();
+        List<String> texts = Stream.of(receipts)
+                .map(Receipt::text)
+                .map(ReceiptFixture.WITNESS::cosignOnce)
+                .toList();
         String key = log.key.verifierKey().text();
         return new ProofPageData(
                         "https://a.example/verify", key, texts, "", new TreeMap<>(), KeyHistory.NONE, "Asia/Shanghai")
@@ -336,7 +341,8 @@ class ReceiptValuesTest {
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
         List<String> arguments = new ArrayList<>(List.of(files));
         arguments.addAll(List.of("--key", log.key.verifierKey().text()));
-        int code = new VerifyCommand(Locale.ENGLISH, print, print).run(directory, ReceiptFixture.WITNESS.cosignFiles(directory, arguments));
+        int code = new VerifyCommand(Locale.ENGLISH, print, print)
+                .run(directory, ReceiptFixture.WITNESS.cosignFiles(directory, arguments));
         return code + " " + out.toString(StandardCharsets.UTF_8);
     }
 

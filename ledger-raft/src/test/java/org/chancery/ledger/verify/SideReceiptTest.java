@@ -181,7 +181,10 @@ class SideReceiptTest {
     private String commandOutput(Locale locale, int code, String file) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
-        assertThat(new VerifyCommand(locale, print, print).run(directory, ReceiptFixture.WITNESS.cosignFiles(directory, List.of(file, "--key-file", "log.vkey"))))
+        assertThat(new VerifyCommand(locale, print, print)
+                        .run(
+                                directory,
+                                ReceiptFixture.WITNESS.cosignFiles(directory, List.of(file, "--key-file", "log.vkey"))))
                 .isEqualTo(code);
         return out.toString(StandardCharsets.UTF_8);
     }

@@ -1,13 +1,13 @@
 package org.chancery.console.api;
 
-import org.chancery.ledger.LedgerException;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.ledger.LedgerException;
 
 /**
  * The file with the log's public verifier keys, one per line, Ed25519 first.
@@ -26,8 +26,6 @@ public record LogKeyFile(Path path, Function<Path, Optional<String>> historyRead
         Path file = path.resolveSibling("officers.vkey");
         return Files.exists(file) ? Files.readString(file) : "";
     }
-
-
 
     /**
      * Returns the policy for verifiers (C2SP tlog-policy): the log's current keys, then the witnesses and quorum of

@@ -1,6 +1,5 @@
 package org.chancery.console.cases;
 
-import org.chancery.console.shell.ReceiptLink;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -20,6 +19,7 @@ import java.util.TreeMap;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.ReceiptLink;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;

@@ -1,6 +1,5 @@
 package org.chancery.console.cases;
 
-import org.chancery.console.shell.ReceiptLink;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -24,6 +23,7 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.ReceiptLink;
 import org.chancery.console.shell.TermNameResolver;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;

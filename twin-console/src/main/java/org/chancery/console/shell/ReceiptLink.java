@@ -1,7 +1,8 @@
 package org.chancery.console.shell;
 
-import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.AttachEvent;
+import com.vaadin.flow.component.html.Anchor;
+
 /**
  * Downloads a receipt or proof page. A browser does not say why a download failed, so the link asks the server first,
  * and shows a message beside itself if the witnesses have not cosigned the record yet.

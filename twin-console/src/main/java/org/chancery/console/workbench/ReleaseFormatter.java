@@ -1,12 +1,12 @@
 package org.chancery.console.workbench;
 
-import org.chancery.console.shell.ReceiptLink;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Span;
 import java.time.LocalDate;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.console.shell.ReceiptLink;
 import org.chancery.engine.ReleaseService.Blocker;
 import org.chancery.engine.ReleaseService.Release;
 import org.chancery.engine.ReleaseService.State;

@@ -1,7 +1,5 @@
 package org.chancery.console.sla;
 
-import org.chancery.console.api.LogKeyFile;
-import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.console.sla.SlaCaseScript.day;
 import static org.chancery.console.sla.SlaCaseScript.end;
@@ -28,6 +26,7 @@ import org.chancery.audit.VerifyCommand;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.console.ManuallySetClock;
+import org.chancery.console.api.LogKeyFile;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.sla.SlaCaseScript.Event;
@@ -44,6 +43,7 @@ import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.PauseInterval;
 import org.chancery.rules.TestCalendar;

@@ -146,15 +146,12 @@ class LogKeysBrowserIT {
                 Page page = browser.newPage("en", "UTC")) {
             append(store, "{\"case\":\"c\",\"kind\":\"business\",\"transitions\":[],\"v\":3}");
             append(store, KeyChangeRecordFixture.record(added, KeyChangeRecordFixture.approvals(ORIGIN, added, clerk)));
-            String bridge = ReceiptFactory.of(
-                            store, 1, before.checkpoint(store.head()))
-                    .text();
+            String bridge =
+                    ReceiptFactory.of(store, 1, before.checkpoint(store.head())).text();
             CheckpointSignersFixture after = new CheckpointSignersFixture(next, before.witnesses());
-KeyHistory rotated = new KeyHistory(List.of(bridge));
+            KeyHistory rotated = new KeyHistory(List.of(bridge));
             CaseProofPage made = new CaseProofPage(
-                    List.of(ReceiptFactory.of(store, 0, after.checkpoint(store.head()))),
-                    Optional.empty(),
-                    Map.of());
+                    List.of(ReceiptFactory.of(store, 0, after.checkpoint(store.head()))), Optional.empty(), Map.of());
             String key = next.verifierKey().text();
             Path file = Files.writeString(
                     directory.resolve("case.html"),
@@ -332,9 +329,8 @@ KeyHistory rotated = new KeyHistory(List.of(bridge));
             append(store, business);
             append(store, KeyChangeRecordFixture.record(added, List.of()));
             append(store, business);
-            String bridge = ReceiptFactory.of(
-                            store, 1, before.checkpoint(store.head()))
-                    .text();
+            String bridge =
+                    ReceiptFactory.of(store, 1, before.checkpoint(store.head())).text();
             CaseProofPage made = new CaseProofPage(
                     List.of(
                             ReceiptFactory.of(

@@ -147,7 +147,9 @@ class ReceiptValueDisplayIT {
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh-CN"})
     void pageOfACaseFromADisk(String language) throws Exception {
-        Path file = writeFile("case.html", genuine.page.html(CaseReceiptsFixture.ADDRESS, genuine.signers.policy(), CaseReceiptsFixture.ZONE));
+        Path file = writeFile(
+                "case.html",
+                genuine.page.html(CaseReceiptsFixture.ADDRESS, genuine.signers.policy(), CaseReceiptsFixture.ZONE));
         try (Page page = browser.newPage(language, BROWSER_ZONE)) {
             page.navigate(file.toUri().toString());
             page.locator("[data-verdict=done]").waitFor();

@@ -60,7 +60,7 @@ class SideReceiptBrowserIT {
 
     private static VerifierBrowserFixture browser;
     private static CheckpointSignersFixture signers;
-private static LogSigningKeys key;
+    private static LogSigningKeys key;
     private static final List<byte[]> files = new ArrayList<>();
 
     private static final ReceiptReading READING = new ReceiptReading(
@@ -71,7 +71,7 @@ private static LogSigningKeys key;
     static void createReceipts() throws Exception {
         browser = new VerifierBrowserFixture();
         signers = CheckpointSignersFixture.generate(directory, "chancery.example/main");
-key = signers.log();
+        key = signers.log();
         try (LogStore main = LogStore.open(directory.resolve("main"));
                 LogStore side = LogStore.open(directory.resolve("side"))) {
             BatchMerkleTree tree = new BatchMerkleTree(new Salt(new byte[Salt.LENGTH]));
@@ -91,7 +91,10 @@ key = signers.log();
             append(main, 4, anchorRecord(foreignAnchor));
             Checkpoint checkpoint = key.sign(main.head(), Instant.parse("2026-11-24T01:02:03.456Z"));
             readingReceipt = tree.receipt(
-                    1, READING, ReceiptFactory.ofSideLedger(side, 0, right, ReceiptFactory.of(main, 0, signers.checkpoint(main.head()))));
+                    1,
+                    READING,
+                    ReceiptFactory.ofSideLedger(
+                            side, 0, right, ReceiptFactory.of(main, 0, signers.checkpoint(main.head()))));
             for (int entry = 0; entry < 4; entry++) {
                 String text = ReceiptFactory.ofSideLedger(side, 17, right, ReceiptFactory.of(main, entry, checkpoint))
                         .text();

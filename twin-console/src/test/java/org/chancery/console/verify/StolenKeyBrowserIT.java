@@ -55,7 +55,7 @@ class StolenKeyBrowserIT {
     @Test
     void oldPageLearnsThatItsKeyWasStolen() throws Exception {
         CheckpointSignersFixture signers = CheckpointSignersFixture.generate(directory, ORIGIN);
-LogSigningKeys stolen = signers.log();
+        LogSigningKeys stolen = signers.log();
         LogSigningKeys next = LogSigningKeys.open(directory.resolve("stolen-next.p12"), ORIGIN);
         List<KeyEvent> theft = List.of(
                 new KeyEvent.Retired(stolen.verifierKey()),
@@ -67,9 +67,7 @@ LogSigningKeys stolen = signers.log();
                 Page page = browser.newPage("en", "UTC")) {
             append(store, "{\"case\":\"c\",\"kind\":\"business\",\"transitions\":[],\"v\":3}");
             CaseProofPage made = new CaseProofPage(
-                    List.of(ReceiptFactory.of(store, 0, signers.checkpoint(store.head()))),
-                    Optional.empty(),
-                    Map.of());
+                    List.of(ReceiptFactory.of(store, 0, signers.checkpoint(store.head()))), Optional.empty(), Map.of());
             String key = stolen.verifierKey().text();
             Path file = Files.writeString(
                     directory.resolve("stolen.html"),

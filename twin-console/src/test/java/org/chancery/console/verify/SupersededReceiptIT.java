@@ -74,7 +74,7 @@ class SupersededReceiptIT {
                 record("{\"element\":\"archive\",\"type\":\"passed\"}").replaceFirst("\\{", "{\"case\":\"c4\","),
                 caseRecord("c6", "GRANTED"),
                 record(status("c5", "GRANTED"), status("c6", "REFUSED")),
- caseRecord("c7", "GRANTED").replace("2026", "2031"));
+                caseRecord("c7", "GRANTED").replace("2026", "2031"));
         try (LogStore store = LogStore.open(directory.resolve("store"))) {
             for (int i = 0; i < records.size(); i++) {
                 store.append(new UUID(5, i), 3, i, CheckpointSignersFixture.utf8(records.get(i)), new byte[] {1});
@@ -272,14 +272,15 @@ class SupersededReceiptIT {
             screen.locator("#log-key").fill("# my own copy\n" + signers.policy());
             assertThat(verdict(screen, "c4.receipt", receipt))
                     .startsWith("Valid as of")
-                    .contains("that you supplied").doesNotContain("this address");
+                    .contains("that you supplied")
+                    .doesNotContain("this address");
         }
     }
 
-
     @Test
     void logKeyAloneIsNotWitnessed() throws Exception {
-        Path receipt = Files.writeString(directory.resolve("c4.receipt"), receipts.get(4).text());
+        Path receipt = Files.writeString(
+                directory.resolve("c4.receipt"), receipts.get(4).text());
         String key = signers.logKey().text();
         try (Page screen = browser.newPage("en", "UTC")) {
             screen.navigate(browser.baseUrl("plain.test") + "en");
@@ -298,22 +299,27 @@ class SupersededReceiptIT {
         String html = new CaseProofPage(List.of(receipts.get(4)), Optional.empty(), Map.of())
                 .html("https://a.example/verify", key, ZoneOffset.UTC);
         try (Page page = browser.newPage("en", "UTC")) {
-            page.navigate(Files.writeString(directory.resolve("bare.html"), html).toUri().toString());
+            page.navigate(Files.writeString(directory.resolve("bare.html"), html)
+                    .toUri()
+                    .toString());
             assertThat(page.locator(".notice").innerText()).startsWith("Not witnessed");
-            page.locator("#key-files").setInputFiles(Files.writeString(directory.resolve("own.policy"), signers.policy()));
-            assertThat(page.locator(".notice-done").innerText()).contains("that you supplied").doesNotContain("not independent", "Warning");
+            page.locator("#key-files")
+                    .setInputFiles(Files.writeString(directory.resolve("own.policy"), signers.policy()));
+            assertThat(page.locator(".notice-done").innerText())
+                    .contains("that you supplied")
+                    .doesNotContain("not independent", "Warning");
         }
     }
 
     @Test
     void verdictWarnsOfARecordDatedAfterItsCheckpoint() throws Exception {
-        Path receipt = Files.writeString(directory.resolve("late.receipt"), receipts.getLast().text());
+        Path receipt = Files.writeString(
+                directory.resolve("late.receipt"), receipts.getLast().text());
         try (Page screen = browser.newPage("en", "UTC")) {
             screen.navigate(browser.baseUrl("plain.test") + "en");
             assertThat(verdict(screen, "late.receipt", receipt)).containsPattern("Warning.*2031");
         }
     }
-
 
     private static Path writeCasePage(String name, int... records) throws Exception {
         List<Receipt> own = Arrays.stream(records).mapToObj(receipts::get).toList();

@@ -16,13 +16,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
+import org.chancery.ledger.FileErrorMessages;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Sha256;
-import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.subjectkeys.SubjectKeyTable;
 import org.chancery.ledger.verify.CheckpointNote;
@@ -33,9 +34,10 @@ import org.chancery.ledger.verify.VerifierKey;
  * The directory of a node's backup. It contains no subject keys (ADR 0006).
  *
  * <ul>
- *   <li>{@code store}: the ledger, a {@link LogStore} that each backup extends
+ *   <li>{@code store}: the ledger, a {@link BackupSegmentStore} that each backup extends
  *   <li>{@code sides/NAME}: each side ledger, likewise
- *   <li>{@code files-DIGEST.zip}: the node's other files: accounts, policies, settings and the voter's keys
+ *   <li>{@code files-DIGEST.zip.age}: the node's other files: policies, settings and the voter's keys
+ *   <li>{@code recipient}: the public key to which all {@code .age} files are encrypted
  *   <li>{@code manifest}: describes the latest backup; written last, so an interrupted backup leaves the previous one
  *       intact
  * </ul>
@@ -45,14 +47,11 @@ record BackupDirectory(Path root) {
     /** Archive path prefix of the checkpoint up to which a side ledger was copied. */
     static final String SIDES_PREFIX = "sides/";
 
-    /** Archive path suffix of the number of shard entries to restore; see {@link ConsistentBackupCut}. */
-    static final String CUT_SUFFIX = ".cut";
-
     private static final String HEADER = "chancery backup 1";
     private static final Pattern MANIFEST = Pattern.compile(
             HEADER
                     + "\\nvoter (?<voter>voter-[1-9]\\d?) (?<kind>alone|cluster)\\nfiles (?<files>[0-9a-f]{64})"
-                    + "\\n\\n(?<note>.*)",
+                    + "\\nlog (?<log>[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\\n(?<cuts>(?:cut \\S+ \\d{1,18}\\n)*)\\n(?<note>.*)",
             Pattern.DOTALL);
 
     /**
@@ -61,14 +60,24 @@ record BackupDirectory(Path root) {
      * @param voter the voter whose keys it holds
      * @param clustered whether that voter is a cluster node
      * @param files SHA-256 of the file archive, in hex
+     * @param log the id of the first record, which identifies the log across key changes; nil if the log is empty
+     * @param cuts the number of entries to restore, by shard; see {@link ConsistentBackupCut}
      * @param checkpoint the log's signed size, root and time
      */
-    record Manifest(String voter, boolean clustered, String files, CheckpointNote checkpoint) {
+    record Manifest(
+            String voter,
+            boolean clustered,
+            String files,
+            UUID log,
+            Map<String, Long> cuts,
+            CheckpointNote checkpoint) {
 
         private String text() {
-            return HEADER + "\nvoter " + voter + (clustered ? " cluster" : " alone") + "\nfiles " + files
-                    + "\n\n"
-                    + checkpoint.note().render();
+            String cutLines = cuts.entrySet().stream()
+                    .map(cut -> "cut " + cut.getKey() + " " + cut.getValue() + "\n")
+                    .collect(Collectors.joining());
+            return HEADER + "\nvoter " + voter + (clustered ? " cluster" : " alone") + "\nfiles " + files + "\nlog "
+                    + log + "\n" + cutLines + "\n" + checkpoint.note().render();
         }
     }
 
@@ -85,7 +94,7 @@ record BackupDirectory(Path root) {
     }
 
     private Path archive(String digest) {
-        return root.resolve("files-" + digest.substring(0, 16) + ".zip");
+        return root.resolve("files-" + digest.substring(0, 16) + ".zip.age");
     }
 
     /** Returns whether the directory holds something other than a backup. */
@@ -111,6 +120,11 @@ record BackupDirectory(Path root) {
                             text.group("voter"),
                             text.group("kind").equals("cluster"),
                             text.group("files"),
+                            UUID.fromString(text.group("log")),
+                            text.group("cuts")
+                                    .lines()
+                                    .map(line -> line.split(" "))
+                                    .collect(Collectors.toMap(cut -> cut[1], cut -> Long.valueOf(cut[2]))),
                             CheckpointNote.parse(text.group("note")));
                 }
             } catch (MalformedTextException e) {
@@ -132,7 +146,7 @@ record BackupDirectory(Path root) {
         writeExternal.run();
         Files.move(next, manifestFile(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         try (Stream<Path> all = Files.list(root)) {
-            for (Path old : all.filter(file -> file.getFileName().toString().matches("files-[0-9a-f]{16}\\.zip"))
+            for (Path old : all.filter(file -> file.getFileName().toString().matches("files-[0-9a-f]{16}\\.zip\\.age"))
                     .filter(file -> !file.equals(archive(manifest.files())))
                     .toList()) {
                 Files.delete(old); // replaced keys and erased names must not survive here
@@ -141,16 +155,16 @@ record BackupDirectory(Path root) {
     }
 
     /** @throws LedgerException.Unavailable if the archive is missing or altered */
-    SortedMap<String, byte[]> files(Manifest manifest) {
+    SortedMap<String, byte[]> files(Manifest manifest, Path identity) {
         Path archive = archive(manifest.files());
         byte[] bytes = DataFiles.read(archive).orElseThrow(() -> unusable(archive + " is missing", null));
         if (!Sha256.hex(bytes).equals(manifest.files())) {
             throw unusable(archive + " has been altered", null);
         }
         try {
-            return unpack(bytes);
+            return unpack(BackupEncryption.decrypt(bytes, identity));
         } catch (IOException e) {
-            throw unusable(archive + " cannot be read", e);
+            throw unusable(archive + " cannot be read: " + FileErrorMessages.describe(e), e);
         }
     }
 
@@ -158,12 +172,6 @@ record BackupDirectory(Path root) {
         return new LedgerException.Unavailable(
                 "The backup cannot be used: " + problem + ". Nothing was restored; use another copy of the backup",
                 cause);
-    }
-
-    /** Returns the number of side ledger entries to restore; empty for all. */
-    static Optional<Long> cut(Map<String, byte[]> files, String side) {
-        return Optional.ofNullable(files.get(SIDES_PREFIX + side + CUT_SUFFIX))
-                .map(bytes -> Long.valueOf(new String(bytes, StandardCharsets.US_ASCII)));
     }
 
     /** Returns whether an archived key signed the checkpoint under this log's name. */
@@ -206,17 +214,10 @@ record BackupDirectory(Path root) {
         return files;
     }
 
-    /** Returns the id of the first record, which identifies the log across key changes; nil if the log is empty. */
-    UUID firstRecord() {
-        try (LogStore log = LogStore.open(store())) {
-            return log.size() == 0 ? new UUID(0, 0) : log.leaf(0).id();
-        }
-    }
-
     /**
      * The separately stored subject keys.
      *
-     * @param log the log's {@link #firstRecord}
+     * @param log as in the {@link Manifest}
      * @param size the log's size when they were written
      */
     record SubjectKeysFile(UUID log, long size, SubjectKeyTable table) {

@@ -15,10 +15,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.chancery.ledger.FileErrorMessages;
-import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.log.KeystoreSecret;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.raft.backup.LedgerBackup.RestoreOptions;
 import org.chancery.ledger.raft.backup.LedgerBackup.RestoreResult;
@@ -34,7 +34,7 @@ import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.raft.subjectkeys.SubjectKeyTable;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.MerkleProofVerifier;
+import org.chancery.ledger.verify.MerkleFrontier;
 import org.chancery.ledger.witness.WitnessExtension;
 
 /**
@@ -48,9 +48,6 @@ import org.chancery.ledger.witness.WitnessExtension;
  */
 final class BackupRestorer {
 
-    /** Small, because each leaf may hold a megabyte of a document. */
-    private static final int BATCH_SIZE = 32;
-
     /** These files name witnesses whose keys are lost; a restored node has new ones. */
     private static final Set<String> WITNESS_POLICY_FILES =
             Set.of("witnesses.policy", WitnessExtension.INSTALLED.policyFile());
@@ -60,20 +57,23 @@ final class BackupRestorer {
     private final BackupDirectory backup;
     private final BackupDirectory.Manifest manifest;
     private final SortedMap<String, byte[]> files;
+    private final Path identity;
     private final LedgerNodeConfig config;
     private final boolean standalone;
 
-    private BackupRestorer(BackupDirectory backup, LedgerNodeConfig config, boolean standalone) {
+    private BackupRestorer(BackupDirectory backup, Path identity, LedgerNodeConfig config, boolean standalone) {
         this.backup = backup;
         this.manifest = backup.manifest()
                 .orElseThrow(() -> BackupDirectory.unusable(backup.root() + " holds no completed backup", null));
-        this.files = backup.files(manifest);
+        this.identity = identity;
+        this.files = backup.files(manifest, identity);
         this.config = config;
         this.standalone = standalone || !manifest.clustered();
     }
 
-    static RestoreResult restore(Path directory, LedgerNodeConfig config, RestoreOptions options) {
-        BackupRestorer restorer = new BackupRestorer(new BackupDirectory(directory), config, options.standalone());
+    static RestoreResult restore(Path directory, Path identity, LedgerNodeConfig config, RestoreOptions options) {
+        BackupRestorer restorer =
+                new BackupRestorer(new BackupDirectory(directory), identity, config, options.standalone());
         restorer.requireSigned(restorer.manifest.checkpoint(), "its checkpoint");
         Optional<SubjectKeyTable> subjectKeys = options.subjectKeys().map(restorer::readSubjectKeys);
         Optional<CheckpointNote> newer = options.newerCheckpoint().map(restorer::readNewerCheckpoint);
@@ -83,6 +83,7 @@ final class BackupRestorer {
         try {
             DataFiles.deleteRecursively(next); // left over from an interrupted restore
             DataFiles.createOwnerOnly(next);
+            KeystoreSecret.find(data).ifPresent(secret -> secret.applyTo(next));
             OptionalLong lost = restorer.buildOrRemove(next, subjectKeys, newer);
             Files.deleteIfExists(data);
             Files.move(next, data);
@@ -151,8 +152,9 @@ final class BackupRestorer {
     /** Reads the subject keys. An older file is rejected, as it could revive erased keys; a newer one is sufficient. */
     private SubjectKeyTable readSubjectKeys(Path file) {
         try {
-            BackupDirectory.SubjectKeysFile saved = BackupDirectory.SubjectKeysFile.decode(Files.readAllBytes(file));
-            if (!saved.log().equals(backup.firstRecord())) {
+            BackupDirectory.SubjectKeysFile saved = BackupDirectory.SubjectKeysFile.decode(
+                    BackupEncryption.decrypt(Files.readAllBytes(file), identity));
+            if (!saved.log().equals(manifest.log())) {
                 throw new LedgerException.Unavailable(
                         "Nothing was restored: the subject keys in " + file + " belong to another log");
             }
@@ -209,21 +211,22 @@ final class BackupRestorer {
      * @param size number of the signed leaves to copy
      * @return the term of the last leaf
      */
-    private static long copyLeaves(
+    private long copyLeaves(
             Path saved, CheckpointNote checkpoint, long size, List<Path> targets, Optional<CheckpointNote> newer) {
         TreeHead head = checkpoint.head();
         List<LogStore> stores = new ArrayList<>();
-        try (LogStore from = LogStore.open(saved)) {
+        try {
             targets.forEach(store -> stores.add(LogStore.open(store)));
-            long term = 0;
-            for (long next = 0; next < size; next += BATCH_SIZE) {
-                for (Leaf leaf : from.leaves(next, Math.min(size, next + BATCH_SIZE))) {
+            MerkleFrontier tree = new MerkleFrontier();
+            new BackupSegmentStore(saved).read(head.size(), identity, leaf -> {
+                tree.add(leaf.publicPart());
+                if (leaf.index() < size) {
                     stores.forEach(
                             store -> store.appendCopy(leaf.id(), leaf.term(), leaf.publicPart(), leaf.privatePart()));
-                    term = leaf.term();
                 }
-            }
-            if (stores.stream().anyMatch(store -> store.size() != size || !isPrefix(store.head(), head, from))) {
+            });
+            LogStore copy = stores.getFirst();
+            if (copy.size() != size || !tree.head().equals(head)) {
                 throw BackupDirectory.unusable(
                         "its entries do not match the tree that the log signed (" + head.size() + " entries, root "
                                 + head.root() + ")",
@@ -231,32 +234,21 @@ final class BackupRestorer {
             }
             newer.filter(note -> note.head().size() <= head.size())
                     .filter(note ->
-                            !from.root(note.head().size()).equals(note.head().root()))
+                            !copy.root(note.head().size()).equals(note.head().root()))
                     .ifPresent(note -> {
                         throw BackupDirectory.unusable(
                                 "the given checkpoint shows that the log also signed a different history", null);
                     });
-            return term;
+            return size == 0 ? 0 : copy.leaf(size - 1).term();
         } finally {
             stores.forEach(LogStore::close);
         }
     }
 
-    private static boolean isPrefix(TreeHead part, TreeHead whole, LogStore store) {
-        if (part.size() >= whole.size() || store.size() < whole.size()) {
-            return part.equals(whole);
-        }
-        return part.size() == 0
-                || MerkleProofVerifier.verifyConsistency(
-                        part, whole, store.consistencyProof(part.size(), whole.size()));
-    }
-
     /** Copies the side ledgers. Each is signed with the main ledger's keys under its own name. */
     private void copySideLedgers(List<VoterDirectory> voters) {
         files.tailMap(BackupDirectory.SIDES_PREFIX).forEach((path, bytes) -> {
-            if (!path.startsWith(BackupDirectory.SIDES_PREFIX)
-                    || path.endsWith(SideLedgerDirectory.SHARD_SUFFIX)
-                    || path.endsWith(BackupDirectory.CUT_SUFFIX)) {
+            if (!path.startsWith(BackupDirectory.SIDES_PREFIX) || path.endsWith(SideLedgerDirectory.SHARD_SUFFIX)) {
                 return;
             }
             String name = path.substring(BackupDirectory.SIDES_PREFIX.length());
@@ -273,7 +265,7 @@ final class BackupRestorer {
             long term = copyLeaves(
                     backup.sideStore(name),
                     checkpoint,
-                    BackupDirectory.cut(files, name).orElse(checkpoint.head().size()),
+                    manifest.cuts().getOrDefault(name, checkpoint.head().size()),
                     sides.stream().map(SideLedgerDirectory::store).toList(),
                     Optional.empty());
             Optional.ofNullable(files.get(path + SideLedgerDirectory.SHARD_SUFFIX))

@@ -18,7 +18,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.Sha256;
-import org.chancery.ledger.log.LogStore;
+import org.chancery.ledger.log.DirectoryLock;
 import org.chancery.ledger.raft.consensus.RaftSettings;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
 import org.chancery.ledger.raft.membership.MemberKey;
@@ -26,7 +26,6 @@ import org.chancery.ledger.raft.membership.RaftMembership;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.SideLedgerDirectory;
 import org.chancery.ledger.raft.subjectkeys.SubjectKeyTransfer;
-import org.chancery.ledger.raft.transport.LeafTransfer;
 import org.chancery.ledger.raft.transport.MemberTls;
 import org.chancery.ledger.raft.transport.PeerConnections;
 import org.chancery.ledger.raft.voter.GroupTopology;
@@ -39,11 +38,18 @@ import org.chancery.ledger.verify.CheckpointNote;
  */
 final class BackupWriter {
 
+    /** The top-level files to back up. An allow-list, because tokens and password files may lie beside them. */
+    private static final String NODE_FILES =
+            "cluster|purpose|accounts\\.json|city\\.properties|group\\.renewals|log\\.keys|.+\\.(policy|vkey)"
+                    + "|log\\.(.+\\.)?(current|next)|node\\..+\\.p12(\\.password)?";
+
     private final LedgerNodeConfig config;
+    private final String recipient;
     private final GroupTopology topology;
     private final BackupDirectory target;
 
-    private BackupWriter(LedgerNodeConfig config, Path target) {
+    private BackupWriter(LedgerNodeConfig config, Path target, String recipient) {
+        this.recipient = recipient;
         this.config = config;
         this.topology = GroupTopology.of(config);
         this.target = new BackupDirectory(target);
@@ -51,7 +57,12 @@ final class BackupWriter {
 
     /** @param quorumTimeout time to wait for a quorum, which shards and subject keys need */
     static LedgerBackup.BackupResult create(
-            LedgerNodeConfig config, Path target, Optional<Path> subjectKeys, String settings, Duration quorumTimeout) {
+            LedgerNodeConfig config,
+            Path target,
+            String recipient,
+            Optional<Path> subjectKeys,
+            String settings,
+            Duration quorumTimeout) {
         if (subjectKeys
                 .filter(file -> isInside(file, target) || isInside(file, config.data()))
                 .isPresent()) {
@@ -60,7 +71,10 @@ final class BackupWriter {
                             + " erasure would not reach them; choose a file elsewhere, of which no older copies are kept",
                     null);
         }
-        BackupWriter writer = new BackupWriter(config, target);
+        if (!BackupEncryption.isRecipient(recipient)) {
+            throw backupFailed("the recipient is not an age public key, which starts with age1", null);
+        }
+        BackupWriter writer = new BackupWriter(config, target, recipient);
         if (writer.target.hasOtherContent()) {
             throw backupFailed(target + " holds other files; choose a dedicated directory", null);
         }
@@ -114,24 +128,49 @@ final class BackupWriter {
 
     private LedgerBackup.BackupResult copyFrom(BackupSource source, Optional<Path> subjectKeys, String settings)
             throws IOException {
-        VoterSlot slot = source.slot();
         source.size(BackupSource.MAIN); // the voter must be running even if nothing is new
+        DataFiles.createOwnerOnly(target.root(), target.store());
+        DirectoryLock lock = DirectoryLock.acquire(target.store());
+        try (lock) {
+            requireSameRecipient();
+            return copyLocked(source, subjectKeys, settings);
+        }
+    }
+
+    /** Earlier segments are never rewritten, so one private key must open them all. */
+    private void requireSameRecipient() {
+        Path file = target.root().resolve("recipient");
+        if (!DataFiles.readText(file).orElse(recipient).strip().equals(recipient)) {
+            throw backupFailed(target.root() + " is encrypted to another key; choose a new directory", null);
+        }
+        DataFiles.writeDurably(file, recipient + "\n");
+    }
+
+    private LedgerBackup.BackupResult copyLocked(BackupSource source, Optional<Path> subjectKeys, String settings)
+            throws IOException {
+        VoterSlot slot = source.slot();
         List<SideLedgerDirectory> sides = source.sides();
         ConsistentBackupCut cut = new ConsistentBackupCut(source, sides, target);
         CheckpointNote checkpoint = cut.main();
         long newEntries = copyLeaves(source, BackupSource.MAIN, checkpoint, target.store());
         Map<String, byte[]> files = new TreeMap<>();
         List<CheckpointNote> signed = new ArrayList<>(List.of(checkpoint));
+        Map<String, Long> cuts = new TreeMap<>();
         long skipped = 0;
         for (SideLedgerDirectory side : sides) { // after the main ledger, so that everything it anchors is included
             CheckpointNote sideCheckpoint = copySide(source, side, cut.size(side.name()), files);
             signed.add(sideCheckpoint);
-            skipped += side.shardSince().isPresent() ? sideCheckpoint.head().size() - cut.size(side.name()) : 0;
+            if (side.shardSince().isPresent()) {
+                cuts.put(side.name(), cut.size(side.name()));
+                skipped += sideCheckpoint.head().size() - cut.size(side.name());
+            }
         }
         if (source.sides().size() != sides.size()) {
             throw new IOException("a ledger was added in the meantime; repeat the command");
         }
-        UUID log = target.firstRecord();
+        UUID log = checkpoint.head().size() == 0
+                ? new UUID(0, 0)
+                : source.leaves(BackupSource.MAIN, 0).getFirst().id();
         DataFiles.makeOwnerOnly(target.root());
         // After the leaves, so that every erasure they record is reflected in the keys.
         RaftGroupId subjectKeyGroup = source.membership().subjectKeyGroup();
@@ -148,9 +187,10 @@ final class BackupWriter {
         if (!signed.stream().allMatch(note -> BackupDirectory.isSigned(files, note, note.origin()))) {
             throw new IOException("the log's key was changed in the meantime; repeat the command");
         }
-        byte[] archive = BackupDirectory.pack(files);
+        byte[] archive = BackupEncryption.encrypt(BackupDirectory.pack(files), recipient);
         target.publish(
-                new BackupDirectory.Manifest(slot.id(), !topology.isStandalone(), Sha256.hex(archive), checkpoint),
+                new BackupDirectory.Manifest(
+                        slot.id(), !topology.isStandalone(), Sha256.hex(archive), log, cuts, checkpoint),
                 archive,
                 () -> subjectKeys.ifPresent(file -> write(file, encodedKeys.orElseThrow())));
         return new LedgerBackup.BackupResult(
@@ -164,17 +204,14 @@ final class BackupWriter {
         CheckpointNote sideCheckpoint = source.awaitCheckpoint(side.name(), cut);
         copyLeaves(source, side.name(), sideCheckpoint, target.sideStore(side.name()));
         files.put(path, sideCheckpoint.note().render().getBytes(StandardCharsets.UTF_8));
-        DataFiles.read(side.shardMarker()).ifPresent(mark -> {
-            files.put(path + SideLedgerDirectory.SHARD_SUFFIX, mark);
-            files.put(path + BackupDirectory.CUT_SUFFIX, Long.toString(cut).getBytes(StandardCharsets.US_ASCII));
-        });
+        DataFiles.read(side.shardMarker()).ifPresent(mark -> files.put(path + SideLedgerDirectory.SHARD_SUFFIX, mark));
         return sideCheckpoint;
     }
 
-    private static void write(Path file, byte[] bytes) {
+    private void write(Path file, byte[] bytes) {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            DataFiles.writeDurably(file, bytes);
+            DataFiles.writeDurably(file, BackupEncryption.encrypt(bytes, recipient));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -184,41 +221,36 @@ final class BackupWriter {
     private long copyLeaves(BackupSource source, String ledger, CheckpointNote checkpoint, Path destination)
             throws IOException {
         DataFiles.createOwnerOnly(target.root(), destination.getParent(), destination);
-        try (LogStore store = LogStore.open(destination)) {
-            long before = store.size();
-            boolean diverged = before > checkpoint.head().size();
-            if (!diverged) {
-                LeafTransfer.copyUpTo(source.sourceFor(source.group(ledger)), source.peer(), store, checkpoint.head());
-            }
-            if (diverged || !store.head().equals(checkpoint.head())) {
-                throw backupFailed(
-                        destination + " holds " + before + " entries whose history differs from this log, which has "
-                                + checkpoint.head().size()
-                                + ". It was left unchanged: keep it, as it may hold entries that this"
-                                + " log has lost, and choose a new directory",
-                        null);
-            }
-            store.sync();
-            return store.size() - before;
+        BackupSegmentStore store = new BackupSegmentStore(destination);
+        long before = store.size();
+        if (!store.extend(source, ledger, checkpoint.head(), recipient)) {
+            throw backupFailed(
+                    destination + " holds " + before + " entries whose history differs from this log, which has "
+                            + checkpoint.head().size()
+                            + ". It was left unchanged: keep it, as it may hold entries that this"
+                            + " log has lost, and choose a new directory",
+                    null);
         }
+        return checkpoint.head().size() - before;
     }
 
     /** Adds the node's other files, including the voter's keys. */
     private void addFiles(Map<String, byte[]> files, VoterSlot slot, String settings) {
-        add(files, config.data(), "");
-        add(files, config.data().resolve("calendars"), "calendars/");
-        add(files, slot.directory().keys(), slot.id() + "/keys/");
+        add(files, config.data(), "", NODE_FILES);
+        add(files, config.data().resolve("calendars"), "calendars/", ".+");
+        add(files, slot.directory().keys(), slot.id() + "/keys/", ".+");
         files.put(LedgerBackup.SETTINGS, settings.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void add(Map<String, byte[]> files, Path directory, String prefix) {
+    private static void add(Map<String, byte[]> files, Path directory, String prefix, String names) {
         DataFiles.list(directory)
                 .filter(Files::isRegularFile)
-                .filter(file -> !file.getFileName().toString().matches("node\\.lock|.*\\.(new|tmp)"))
+                .filter(file -> file.getFileName().toString().matches(names))
+                .filter(file -> !file.getFileName().toString().matches(".*\\.(new|tmp)"))
                 .forEach(file -> DataFiles.read(file).ifPresent(data -> files.put(prefix + file.getFileName(), data)));
     }
 
-    private static LedgerException.Unavailable backupFailed(String reason, Exception cause) {
+    static LedgerException.Unavailable backupFailed(String reason, Exception cause) {
         return new LedgerException.Unavailable(
                 "No backup was made: " + reason + ". The previous backup is unchanged", cause);
     }

@@ -58,8 +58,9 @@ final class ConsistentBackupCut {
         current = captureCommittedSizes(sides);
         if (!current) { // the local main ledger may lag behind its shards: include them only as far as it references
             // them
-            Map<String, byte[]> files = previous.manifest().map(previous::files).orElseGet(TreeMap::new);
-            sizes.replaceAll((name, size) -> BackupDirectory.cut(files, name).orElse(0L));
+            Map<String, Long> cuts =
+                    previous.manifest().map(BackupDirectory.Manifest::cuts).orElse(Map.of());
+            sizes.replaceAll((name, size) -> cuts.getOrDefault(name, 0L));
             scanned.replaceAll((name, size) -> sizes.getOrDefault(name, 0L));
         }
         main = source.awaitCheckpoint(MAIN, source.size(MAIN));

@@ -61,24 +61,27 @@ public final class LedgerBackup {
      *
      * @param config the node's configuration
      * @param directory created if missing; must hold backups of this log only
+     * @param recipient the public key to encrypt to; see {@link BackupEncryption}
      * @param subjectKeys file for the subject keys, outside the backup and data directories; overwritten
      * @param settings the node's settings, for the operator who restores it
      * @throws LedgerException.Unavailable if the node does not respond, or the directory belongs to another log or
      *     history; the message gives the remedy
      */
     public static BackupResult create(
-            LedgerNodeConfig config, Path directory, Optional<Path> subjectKeys, String settings) {
-        return BackupWriter.create(config, directory, subjectKeys, settings, BackupSource.TIMEOUT);
+            LedgerNodeConfig config, Path directory, String recipient, Optional<Path> subjectKeys, String settings) {
+        return BackupWriter.create(config, directory, recipient, subjectKeys, settings, BackupSource.TIMEOUT);
     }
 
     /**
      * Creates a node's data directory from a backup. The tree is first recomputed from all entries and verified against
      * the signed checkpoint.
      *
+     * @param identity the file with the backup's private key
      * @param config the new node's configuration; its data directory must be empty or missing
      * @throws LedgerException if the backup is invalid or the directory is in use; nothing was restored
      */
-    public static RestoreResult restore(Path directory, LedgerNodeConfig config, RestoreOptions options) {
-        return BackupRestorer.restore(directory, config, options);
+    public static RestoreResult restore(
+            Path directory, Path identity, LedgerNodeConfig config, RestoreOptions options) {
+        return BackupRestorer.restore(directory, identity, config, options);
     }
 }

@@ -1,10 +1,13 @@
 package org.chancery.ledger.raft.cluster;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.log.KeystoreSecret;
 import org.chancery.ledger.raft.keys.LogKeyFiles;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
@@ -33,6 +36,11 @@ record JoinLogKeyInstaller(Path data, String id) {
      * ({@code ClusterLogKeyManager}).
      */
     void install(Collection<Map<String, byte[]>> responses) {
+        if (responses.stream().allMatch(this::needsAnotherSecret)) {
+            throw new LedgerException.Unavailable(
+                    "The cluster's keys need another keystore secret. The node was not completed: remove it from the"
+                            + " cluster, then join again with a new directory and the secret of the other nodes");
+        }
         VoterDirectory directory = new VoterDirectory(data.resolve(id));
         for (SignatureAlgorithm algorithm : SignatureAlgorithm.values()) {
             LogKeyFiles keyFiles = new LogKeyFiles(data, algorithm);
@@ -44,6 +52,19 @@ record JoinLogKeyInstaller(Path data, String id) {
                         key,
                         directory); // deletes any other key files that were sent
             });
+        }
+    }
+
+    private boolean needsAnotherSecret(Map<String, byte[]> files) {
+        try {
+            for (String path : files.keySet()) {
+                if (path.startsWith(keysPrefix()) && path.endsWith(".password")) {
+                    KeystoreSecret.unwrapPassword(data, files.get(path));
+                }
+            }
+            return false;
+        } catch (IOException locked) {
+            return true;
         }
     }
 

@@ -1,7 +1,5 @@
 package org.chancery.ledger.raft.group;
 
-import org.chancery.ledger.verify.SiblingLogs;
-import org.chancery.ledger.Receipt;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +23,7 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.LedgerStatus;
+import org.chancery.ledger.Receipt;
 import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
@@ -48,6 +47,7 @@ import org.chancery.ledger.raft.voter.PeerRpc;
 import org.chancery.ledger.raft.voter.ReplicatedSubjectKeyStore;
 import org.chancery.ledger.raft.voter.RunningVoter;
 import org.chancery.ledger.raft.voter.VoterSlot;
+import org.chancery.ledger.verify.SiblingLogs;
 import org.chancery.ledger.witness.ClusterWitnessSetup;
 import org.chancery.ledger.witness.LocalWitnessSetup;
 import org.chancery.ledger.witness.WitnessRegistry;
@@ -103,7 +103,8 @@ public final class LocalVoterGroup implements AutoCloseable {
         PeerRpc rpc = first().rpc();
         this.witnesses = topology.isStandalone()
                 ? LocalWitnessSetup.start(config.data(), config.witnesses(), keys.verifierKey(), clock)
-                : ClusterWitnessSetup.start(config.data(), topology.nodeNumber(), keys.verifierKey(), clock, rpc, this::store);
+                : ClusterWitnessSetup.start(
+                        config.data(), topology.nodeNumber(), keys.verifierKey(), clock, rpc, this::store);
         keyCoordinator.ifPresent(coordinator -> coordinator.keyManager().onChange(witnesses::setLogKeys));
         this.subjectKeys = new ReplicatedSubjectKeyStore(first(), config.appendTimeout(), this::isRunning);
         this.diskMonitor = topology.isStandalone()
@@ -206,7 +207,6 @@ public final class LocalVoterGroup implements AutoCloseable {
         return witnesses;
     }
 
-
     /** Returns a main ledger receipt even if too few witnesses cosign it. A key's revocation must not depend on them. */
     public Receipt bestEffortReceipt(long index) {
         return ledgers.get(first().id()).bestEffortReceipt(index);
@@ -217,7 +217,6 @@ public final class LocalVoterGroup implements AutoCloseable {
                 ? first().requireRunning().main().store()
                 : first().requireReplica(SiblingLogs.name(origin)).store();
     }
-
 
     /** The verifier key of the log (C2SP signed-note), one line. */
     public String verifierKey() {

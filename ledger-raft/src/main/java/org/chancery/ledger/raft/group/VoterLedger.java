@@ -1,6 +1,5 @@
 package org.chancery.ledger.raft.group;
 
-import org.chancery.ledger.witness.CosignatureCollector;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +25,7 @@ import org.chancery.ledger.raft.consensus.LeafDispatcher;
 import org.chancery.ledger.raft.consensus.LedgerAppender;
 import org.chancery.ledger.raft.consensus.LedgerReplica;
 import org.chancery.ledger.raft.voter.VoterSlot;
+import org.chancery.ledger.witness.CosignatureCollector;
 
 /**
  * One local voter's view of a ledger. The instance survives voter restarts; while the voter is stopped, access to the
@@ -156,12 +156,12 @@ class VoterLedger implements Ledger {
         return sideLedgers;
     }
 
-
     @Override
     public Receipt receipt(long index) {
         Checkpoint witnessed = awaitWitnessed(index + 1)
-                .orElseThrow(() -> new LedgerException.Unavailable("The witnesses that witnesses.policy requires have not cosigned entry " + index
-                        + " yet. Nothing is lost; retry shortly, and check the witnesses if this persists"));
+                .orElseThrow(() -> new LedgerException.Unavailable(
+                        "The witnesses that witnesses.policy requires have not cosigned entry " + index
+                                + " yet. Nothing is lost; retry shortly, and check the witnesses if this persists"));
         return ReceiptFactory.of(store(), index, witnessed);
     }
 
@@ -176,11 +176,11 @@ class VoterLedger implements Ledger {
     /** For a ledger without any witnesses, the log's own signature is all there is to wait for. */
     private Optional<Checkpoint> awaitWitnessed(long size) {
         Checkpoint signed = replica().signer().awaitCovering(size, RECEIPT_TIMEOUT_MILLIS);
-        return witnesses() instanceof CosignatureCollector collector && !collector.status().isEmpty()
+        return witnesses() instanceof CosignatureCollector collector
+                        && !collector.status().isEmpty()
                 ? collector.awaitQuorum(size, store()::size, Duration.ofMillis(RECEIPT_TIMEOUT_MILLIS))
                 : Optional.of(signed);
     }
-
 
     /** Witnesses may have cosigned what another voter has and this one has not applied yet. */
     private boolean isApplied(Checkpoint checkpoint) {

@@ -6,7 +6,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -40,16 +39,18 @@ import org.bouncycastle.crypto.util.PrivateKeyFactory;
 import org.bouncycastle.crypto.util.PublicKeyFactory;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.chancery.ledger.FileErrorMessages;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Sha256;
+import org.chancery.ledger.log.KeystoreSecret;
 import org.chancery.ledger.raft.storage.DataFiles;
 
 /**
  * A member's P-256 key pair. It authenticates the member to its peers ({@code MemberTls}) and wraps group keys for it:
  * HPKE (RFC 9180) in base mode, DHKEM(P-256, HKDF-SHA256), HKDF-SHA256, AES-256-GCM.
  *
- * <p>The key is stored in a PKCS#12 file and its password in {@code <file>.password}, both owner-only. The password
- * protects against a leak of the key file alone, not against access to the whole directory.
+ * <p>The key is stored in a PKCS#12 file and its password in {@code <file>.password}, both owner-only. A
+ * {@link KeystoreSecret} protects the password.
  */
 public final class MemberKey {
 
@@ -73,16 +74,15 @@ public final class MemberKey {
             if (DataFiles.read(file).isEmpty()) {
                 String password = UUID.randomUUID() + "-" + UUID.randomUUID();
                 // The password first: a key whose password is missing would be lost.
-                DataFiles.writeDurably(passwordFile, password);
+                DataFiles.writeDurably(passwordFile, KeystoreSecret.wrapPassword(file, password));
                 DataFiles.writeDurably(file, create(member, password.toCharArray()));
             }
             byte[] password = DataFiles.read(passwordFile)
                     .orElseThrow(() -> new IOException("its password " + passwordFile + " is missing"));
-            return read(
-                    DataFiles.read(file).orElseThrow(),
-                    new String(password, StandardCharsets.US_ASCII).strip().toCharArray());
+            return read(DataFiles.read(file).orElseThrow(), KeystoreSecret.unwrapPassword(file, password));
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
-            throw new LedgerException.Unavailable("Member key " + file + " cannot be used: " + e, e);
+            throw new LedgerException.Unavailable(
+                    "Member key " + file + " cannot be used: " + FileErrorMessages.describe(e), e);
         }
     }
 

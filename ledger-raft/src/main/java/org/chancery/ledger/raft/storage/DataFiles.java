@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.Optional;
@@ -95,6 +96,15 @@ public final class DataFiles {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Syncs a file and renames it atomically within its directory. */
+    public static void moveDurably(Path from, Path to) throws IOException {
+        try (FileChannel file = FileChannel.open(from, StandardOpenOption.WRITE)) {
+            file.force(true);
+        }
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        syncDirectory(to.toAbsolutePath().getParent());
     }
 
     private static void write(Path file, byte[] content, boolean sync) {

@@ -16,7 +16,6 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.LogStore;
 
 /**
@@ -86,28 +85,6 @@ public final class LeafTransfer {
             }
             if (reached == from) {
                 throw damaged(store, "it already holds a record that the leader has at a later index");
-            }
-        }
-    }
-
-    /**
-     * Fills a store outside the group exactly up to the given head. Adds nothing if its history differs.
-     *
-     * @param target a signed tree head
-     * @throws IOException if the peer does not respond
-     */
-    public static void copyUpTo(Source source, ByteString peer, LogStore store, TreeHead target) throws IOException {
-        while (store.size() < target.size()) {
-            long from = store.size();
-            Chunk chunk = fetchChunk(source, peer, from);
-            if (!store.root(Math.min(from, chunk.size())).equals(chunk.root())) {
-                return;
-            }
-            chunk.leaves().stream()
-                    .filter(leaf -> leaf.index() < target.size())
-                    .forEach(leaf -> store.appendCopy(leaf.id(), leaf.term(), leaf.publicPart(), leaf.privatePart()));
-            if (store.size() == from) {
-                throw new IOException("entry " + from + " was not sent");
             }
         }
     }

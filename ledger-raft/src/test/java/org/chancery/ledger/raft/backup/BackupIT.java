@@ -25,6 +25,7 @@ import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.log.KeystoreSecret;
 import org.chancery.ledger.raft.cluster.MembershipEntryFixture;
 import org.chancery.ledger.raft.group.LedgerClusterFixture;
 import org.chancery.ledger.raft.group.LocalVoterGroup;
@@ -51,7 +52,12 @@ class BackupIT {
     }
 
     private LedgerBackup.BackupResult createBackup(String from, Optional<Path> subjectKeys) {
-        return LedgerBackup.create(config(from), temp.resolve("backup"), subjectKeys, "CHANCERY_ZONE=UTC\n");
+        return LedgerBackup.create(
+                config(from),
+                temp.resolve("backup"),
+                BackupKeyFixture.in(temp).recipient(),
+                subjectKeys,
+                "CHANCERY_ZONE=UTC\n");
     }
 
     /** Waits until a signed checkpoint covers the latest entry, then creates a backup. */
@@ -72,7 +78,7 @@ class BackupIT {
 
     @Test
     void backupOfARunningNodeRestoresThatNode() throws IOException {
-        Path subjectKeysFile = temp.resolve("elsewhere/person-keys");
+        Path subjectKeysFile = temp.resolve("elsewhere/person-keys.age");
         TreeHead before;
         long term;
         byte[] key;
@@ -95,12 +101,15 @@ class BackupIT {
             VoterGroupFixture.appendWithRetry(group.ledger(), 5); // these are lost
             VoterGroupFixture.await("a checkpoint that tells of them", () -> isCheckpointPersisted(group));
             assertThat(permissions(temp.resolve("backup"))).containsOnly("rwx------", "rw-------");
+            assertThat(containsSecret(temp.resolve("elsewhere"), key)).isFalse();
+            BackupKeyFixture.in(temp).decryptAll(temp);
             assertThat(containsSecret(temp.resolve("backup"), key)).isFalse();
             assertThat(containsSecret(temp.resolve("elsewhere"), key)).isTrue();
         }
         Path latestCheckpoint = temp.resolve("data/voter-1/checkpoint");
         LedgerBackup.RestoreResult restored = LedgerBackup.restore(
                 temp.resolve("backup"),
+                BackupKeyFixture.in(temp).identity(),
                 config("restored"),
                 new LedgerBackup.RestoreOptions(false, Optional.of(subjectKeysFile), Optional.of(latestCheckpoint)));
         assertThat(restored.lostEntries()).hasValue(5);
@@ -145,12 +154,72 @@ class BackupIT {
                             .contains(before.root().base64()));
             backUpAllEntries(group, Optional.empty());
         }
-        LedgerBackup.restore(temp.resolve("backup"), config("restored"), DEFAULT_OPTIONS);
+        LedgerBackup.restore(
+                temp.resolve("backup"), BackupKeyFixture.in(temp).identity(), config("restored"), DEFAULT_OPTIONS);
         try (LocalVoterGroup group = LocalVoterGroup.start(config("restored"))) {
             Ledger readings = group.ledger().sideLedgers().ledger("readings").orElseThrow();
             assertThat(readings.head()).isEqualTo(before);
             assertThat(VoterGroupFixture.appendWithRetry(readings).index()).isEqualTo(40);
         }
+    }
+
+    @Test
+    void backupIsEncrypted() throws IOException {
+        try (LocalVoterGroup group = LocalVoterGroup.start(config("data"))) {
+            VoterGroupFixture.appendWithRetry(group.ledger());
+            backUpAllEntries(group, Optional.empty());
+            assertThat(containsSecret(temp.resolve("backup"), "member.p12".getBytes(StandardCharsets.UTF_8)))
+                    .isFalse();
+            assertThat(containsSecret(
+                            temp.resolve("backup"), group.ledger().leaf(0).publicPart()))
+                    .isFalse();
+            BackupKeyFixture other = BackupKeyFixture.in(temp.resolve("other"));
+            assertThatThrownBy(() -> LedgerBackup.create(
+                            config("data"), temp.resolve("backup"), other.recipient(), Optional.empty(), ""))
+                    .hasMessageContaining("encrypted to another key");
+            assertThatThrownBy(() -> LedgerBackup.restore(
+                            temp.resolve("backup"), other.identity(), config("restored"), DEFAULT_OPTIONS))
+                    .hasMessageContaining("not encrypted to the key");
+
+            Path segment = temp.resolve("backup/store/0-1.age");
+            byte[] altered = Files.readAllBytes(segment);
+            altered[altered.length - 20] ^= 1;
+            Files.write(segment, altered);
+            assertRestoreRejected(config("restored"), DEFAULT_OPTIONS, "0-1.age cannot be read");
+            Files.delete(segment);
+            assertRestoreRejected(config("restored"), DEFAULT_OPTIONS, "do not match the tree");
+            assertThat(createBackup("data", Optional.empty()).newEntries())
+                    .as("the gap is filled")
+                    .isOne();
+        }
+    }
+
+    @Test
+    void decryptedBackupHoldsNoCredential() throws IOException {
+        List<String> credentials = List.of("node.token", "prometheus-token", "database.password");
+        KeystoreSecret secret = KeystoreSecret.generate(temp.resolve("secret"));
+        secret.applyTo(temp.resolve("data"));
+        try (LocalVoterGroup group = LocalVoterGroup.start(config("data"))) {
+            for (String file : credentials) {
+                Files.writeString(temp.resolve("data").resolve(file), "bearer");
+            }
+            VoterGroupFixture.appendWithRetry(group.ledger());
+            backUpAllEntries(group, Optional.empty());
+        }
+        assertRestoreRejected(config("restored"), DEFAULT_OPTIONS, "needs its keystore secret");
+        secret.applyTo(temp.resolve("restored"));
+        LedgerBackup.restore(
+                temp.resolve("backup"), BackupKeyFixture.in(temp).identity(), config("restored"), DEFAULT_OPTIONS);
+        KeystoreSecret.of("wrong".repeat(8)).applyTo(temp.resolve("restored"));
+        assertThatThrownBy(() -> LocalVoterGroup.start(config("restored"))).hasMessageContaining("does not unlock");
+        secret.applyTo(temp.resolve("restored"));
+        try (LocalVoterGroup group = LocalVoterGroup.start(config("restored"))) {
+            assertThat(temp.resolve("data/log.vkey")).hasContent(group.verifierKey());
+        }
+        byte[] secretText = Files.readString(temp.resolve("secret")).strip().getBytes(StandardCharsets.UTF_8);
+        assertThat(containsSecret(temp.resolve("restored"), secretText)).isFalse();
+        assertThat(credentials)
+                .noneMatch(file -> Files.exists(temp.resolve("restored").resolve(file)));
     }
 
     private static Set<String> permissions(Path directory) throws IOException {
@@ -204,14 +273,19 @@ class BackupIT {
         try (LocalVoterGroup other = LocalVoterGroup.start(config("other"))) {
             VoterGroupFixture.appendWithRetry(other.ledger(), 4);
             VoterGroupFixture.await("a checkpoint on the disk", () -> isCheckpointPersisted(other));
-            LedgerBackup.create(config("other"), temp.resolve("of-other"), Optional.of(subjectKeys), "");
+            LedgerBackup.create(
+                    config("other"),
+                    temp.resolve("of-other"),
+                    BackupKeyFixture.in(temp).recipient(),
+                    Optional.of(subjectKeys),
+                    "");
         }
         assertRestoreRejected(
                 config("restored"),
                 new LedgerBackup.RestoreOptions(false, Optional.of(subjectKeys), Optional.empty()),
                 "another log");
         Files.move(temp.resolve("backup/store"), temp.resolve("store"));
-        Files.move(temp.resolve("other/voter-1/store"), temp.resolve("backup/store"));
+        Files.move(temp.resolve("of-other/store"), temp.resolve("backup/store"));
         assertRestoreRejected(config("restored"), DEFAULT_OPTIONS, "do not match the tree that the log signed");
         assertThat(temp.resolve("restored")).doesNotExist();
         assertThat(temp.resolve("restored.restoring")).doesNotExist();
@@ -238,13 +312,17 @@ class BackupIT {
         }
 
         LedgerBackup.RestoreResult restored = LedgerBackup.restore(
-                earlier, config("restored"), new LedgerBackup.RestoreOptions(false, subjectKeys, Optional.empty()));
+                earlier,
+                BackupKeyFixture.in(temp).identity(),
+                config("restored"),
+                new LedgerBackup.RestoreOptions(false, subjectKeys, Optional.empty()));
 
         assertThat(restored.subjectKeys()).isTrue();
     }
 
     private void assertRestoreRejected(LedgerNodeConfig config, LedgerBackup.RestoreOptions options, String reason) {
-        assertThatThrownBy(() -> LedgerBackup.restore(temp.resolve("backup"), config, options))
+        assertThatThrownBy(() -> LedgerBackup.restore(
+                        temp.resolve("backup"), BackupKeyFixture.in(temp).identity(), config, options))
                 .isInstanceOf(LedgerException.class)
                 .hasMessageContaining(reason);
     }
@@ -276,8 +354,8 @@ class BackupIT {
             nodes.stop("voter-3");
             nodes.append(10);
             Files.move(nodes.directory("voter-3"), temp.resolve("lost"));
-            LedgerBackup.RestoreResult restored =
-                    LedgerBackup.restore(temp.resolve("backup"), config("voter-3"), DEFAULT_OPTIONS);
+            LedgerBackup.RestoreResult restored = LedgerBackup.restore(
+                    temp.resolve("backup"), BackupKeyFixture.in(temp).identity(), config("voter-3"), DEFAULT_OPTIONS);
             assertThat(restored.clustered()).isTrue();
             nodes.running().put("voter-3", LocalVoterGroup.start(config("voter-3")));
             nodes.awaitEqualHeads();
@@ -289,6 +367,7 @@ class BackupIT {
         // All other nodes are lost too.
         LedgerBackup.restore(
                 temp.resolve("backup"),
+                BackupKeyFixture.in(temp).identity(),
                 config("alone"),
                 new LedgerBackup.RestoreOptions(true, Optional.empty(), Optional.empty()));
         try (LocalVoterGroup alone = LocalVoterGroup.start(config("alone"))) {

@@ -113,13 +113,19 @@ class ConsistentBackupCutIT {
 
     private LedgerBackup.BackupResult createBackup(String backup, Duration quorumTimeout) {
         return BackupWriter.create(
-                config("data"), temp.resolve(backup), Optional.of(temp.resolve("person-keys")), "", quorumTimeout);
+                config("data"),
+                temp.resolve(backup),
+                BackupKeyFixture.in(temp).recipient(),
+                Optional.of(temp.resolve("person-keys")),
+                "",
+                quorumTimeout);
     }
 
     /** Restores the backup and returns the sizes of main, east and west. */
     private List<Long> restore(String backup, String into) {
         LedgerBackup.restore(
                 temp.resolve(backup),
+                BackupKeyFixture.in(temp).identity(),
                 config(into),
                 new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty()));
         VoterDirectory voter = new VoterDirectory(temp.resolve(into).resolve("voter-1"));

@@ -34,7 +34,7 @@ class LaggingVoterIT {
             VoterGroupFixture.appendWithRetry(group.ledger());
             VoterGroupFixture.awaitEqualHeads(group);
             group.ledger().receipt(0); // waits until this size is witnessed
-// Holding this lock blocks the voter's apply thread.
+            // Holding this lock blocks the voter's apply thread.
             synchronized (group.slot("voter-3").dispatcher()) {
                 Ledger behind = group.ledger("voter-3");
                 long own = behind.head().size();

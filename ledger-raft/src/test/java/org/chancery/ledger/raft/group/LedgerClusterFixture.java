@@ -18,6 +18,7 @@ import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.PortAllocator;
 import org.chancery.ledger.SigningConfig;
+import org.chancery.ledger.log.KeystoreSecret;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.ledger.raft.cluster.PendingJoin;
 import org.chancery.ledger.raft.consensus.RaftSettings;
@@ -44,6 +45,7 @@ public final class LedgerClusterFixture implements AutoCloseable {
 
     public static LedgerClusterFixture bootstrap(String origin, Path temp, Function<String, RaftSettings> settings) {
         LedgerClusterFixture nodes = new LedgerClusterFixture(origin, temp, settings);
+        KeystoreSecret.of("the secret that all these nodes share").applyTo(temp);
         List<ClusterSetup.NodeSpec> specs = new ArrayList<>();
         for (int node = 1; node <= 3; node++) {
             specs.add(new ClusterSetup.NodeSpec(nodes.directory("voter-" + node), "127.0.0.1", PortAllocator.next()));

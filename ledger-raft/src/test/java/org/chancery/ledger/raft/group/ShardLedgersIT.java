@@ -21,6 +21,7 @@ import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.LedgerStatus;
+import org.chancery.ledger.raft.backup.BackupKeyFixture;
 import org.chancery.ledger.raft.backup.LedgerBackup;
 import org.chancery.ledger.raft.cluster.MembershipEntryFixture;
 import org.chancery.ledger.raft.cluster.PendingJoin;
@@ -68,10 +69,16 @@ class ShardLedgersIT {
                     .isInstanceOf(LedgerException.NoQuorum.class)
                     .hasMessageContaining("voter-1");
             group.start("voter-1");
-            LedgerBackup.create(singleMachineConfig("data"), temp.resolve("backup"), Optional.empty(), "");
+            LedgerBackup.create(
+                    singleMachineConfig("data"),
+                    temp.resolve("backup"),
+                    BackupKeyFixture.in(temp).recipient(),
+                    Optional.empty(),
+                    "");
         }
         LedgerBackup.restore(
                 temp.resolve("backup"),
+                BackupKeyFixture.in(temp).identity(),
                 singleMachineConfig("restored"),
                 new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty()));
         try (LocalVoterGroup group = LocalVoterGroup.start(singleMachineConfig("restored"))) {
@@ -150,8 +157,12 @@ class ShardLedgersIT {
     private void assertFollowerBackupIsComplete() {
         long last = nodes.append(VoterGroupFixture.entry(UUID.randomUUID())).index();
         String follower = nodes.leader().equals("voter-3") ? "voter-1" : "voter-3";
-        LedgerBackup.BackupResult result =
-                LedgerBackup.create(nodes.config(follower), temp.resolve("backup"), Optional.empty(), "");
+        LedgerBackup.BackupResult result = LedgerBackup.create(
+                nodes.config(follower),
+                temp.resolve("backup"),
+                BackupKeyFixture.in(temp).recipient(),
+                Optional.empty(),
+                "");
         assertThat(result.checkpoint().head().size()).isGreaterThan(last);
         assertThat(result.skippedEntries()).isZero();
     }

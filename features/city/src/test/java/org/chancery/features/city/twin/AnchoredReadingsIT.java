@@ -158,8 +158,14 @@ class AnchoredReadingsIT {
         Path file = Files.writeString(directory.resolve("reading.receipt"), text);
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-        int actualCode =
-                VerifyCommand.run(Locale.ENGLISH, out, out, List.of(file.toString(), "--policy", directory.resolve("data/witnesses.policy").toString()));
+        int actualCode = VerifyCommand.run(
+                Locale.ENGLISH,
+                out,
+                out,
+                List.of(
+                        file.toString(),
+                        "--policy",
+                        directory.resolve("data/witnesses.policy").toString()));
         assertThat(actualCode).as(output.toString(StandardCharsets.UTF_8)).isEqualTo(exitCode);
         return output.toString(StandardCharsets.UTF_8);
     }

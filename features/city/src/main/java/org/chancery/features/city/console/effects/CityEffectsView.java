@@ -1,6 +1,5 @@
 package org.chancery.features.city.console.effects;
 
-import org.chancery.console.shell.ReceiptLink;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -17,6 +16,7 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.PublicLayout;
+import org.chancery.console.shell.ReceiptLink;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
