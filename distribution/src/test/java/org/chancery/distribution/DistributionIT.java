@@ -28,7 +28,7 @@ class DistributionIT {
 
     private static final Path JDK = Path.of(System.getProperty("java.home"));
     private static final String POLICY = "data/witnesses.policy";
-private static final String JRE_MODULES = "java\\.se|jdk\\.(charsets|crypto\\..*|httpserver|localedata|management"
+    private static final String JRE_MODULES = "java\\.se|jdk\\.(charsets|crypto\\..*|httpserver|localedata|management"
             + "|naming\\.dns|net|security\\.auth|unsupported|zipfs)";
 
     @TempDir
@@ -41,6 +41,10 @@ private static final String JRE_MODULES = "java\\.se|jdk\\.(charsets|crypto\\..*
         run(0, GeneratedPage.repositoryRoot().resolve("chancery"), "dist", "--no-build", "--output", directory);
         run(0, "tar", "-xzf", find("chancery-*.tar.gz"), "--strip-components=1");
         assertThat(directory.resolve("LICENSE")).exists();
+        assertThat(directory.resolve("sbom.cdx.json"))
+                .content()
+                .contains("CycloneDX", "pkg:maven/org.apache.ratis/ratis-server@")
+                .doesNotContain("pkg:maven/org.junit");
         assertThat(directory.resolve("bin/chancery.cmd")).exists();
         Path chancery = Files.createSymbolicLink(directory.resolve("link"), Path.of("bin/chancery"));
         Path verifier = find("chancery-verifier-*.jar");
