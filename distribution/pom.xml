@@ -13,6 +13,8 @@
 
   <properties>
     <start-class>org.chancery.cli.ChanceryCommand</start-class>
+    <!-- The SBOM is slow to create, so only "./chancery dist" and its test ask for it. -->
+    <cyclonedx.skip>true</cyclonedx.skip>
   </properties>
 
   <dependencies>

@@ -74,13 +74,13 @@ is_built() {
     -print -quit 2>/dev/null)" ]
 }
 
-# Builds if necessary. Reports to standard error, so that a command's output can be redirected.
+# Builds if necessary, or if Maven options are given. Reports to standard error, so that output can be redirected.
 build() {
-  if is_built; then return; fi
+  if [ $# = 0 ] && is_built; then return; fi
   echo "Building Chancery (the first time takes a few minutes: dependencies are fetched once) …"
   local log=$root/target/build.log
   mkdir -p "$root/target" || die "cannot write to $root"
-  if ! maven -DskipTests -Dspotless.check.skip=true package 2>&1 | tee "$log" | progress; then
+  if ! maven -DskipTests -Dspotless.check.skip=true "$@" package 2>&1 | tee "$log" | progress; then
     tail -n 40 "$log" || true
     die "the build failed; its whole output is in $log"
   fi
