@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DistributionIT {
 
     private static final Path JDK = Path.of(System.getProperty("java.home"));
+    private static final String POLICY = "data/witnesses.policy";
     private static final String JRE_MODULES = "java\\.se|jdk\\.(charsets|crypto\\..*|httpserver|localedata|management"
             + "|naming\\.dns|net|security\\.auth|unsupported|zipfs)";
 
@@ -40,6 +41,10 @@ class DistributionIT {
         run(0, GeneratedPage.repositoryRoot().resolve("chancery"), "dist", "--no-build", "--output", directory);
         run(0, "tar", "-xzf", find("chancery-*.tar.gz"), "--strip-components=1");
         assertThat(directory.resolve("LICENSE")).exists();
+        assertThat(directory.resolve("sbom.cdx.json"))
+                .content()
+                .contains("CycloneDX", "pkg:maven/org.apache.ratis/ratis-server@")
+                .doesNotContain("pkg:maven/org.junit");
         assertThat(directory.resolve("bin/chancery.cmd")).exists();
         Path chancery = Files.createSymbolicLink(directory.resolve("link"), Path.of("bin/chancery"));
         Path verifier = find("chancery-verifier-*.jar");
@@ -56,12 +61,12 @@ class DistributionIT {
         String receipt = receiptFromNewNode(chancery);
         Files.writeString(directory.resolve("valid"), receipt);
         Files.writeString(directory.resolve("altered"), receipt.replaceFirst("\"v\":", "\"w\":"));
-        assertThat(run(0, chancery, "verify", "valid"))
+        assertThat(run(0, chancery, "verify", "valid", "--policy", POLICY))
                 .startsWith("VALID")
-                .isEqualTo(run(0, java, "-jar", verifier, "valid"));
-        assertThat(run(1, chancery, "verify", "altered"))
+                .isEqualTo(run(0, java, "-jar", verifier, "valid", "--policy", POLICY));
+        assertThat(run(1, chancery, "verify", "altered", "--policy", POLICY))
                 .startsWith("ALTERED")
-                .isEqualTo(run(1, java, "-jar", verifier, "altered"));
+                .isEqualTo(run(1, java, "-jar", verifier, "altered", "--policy", POLICY));
     }
 
     private static String jreModules() {

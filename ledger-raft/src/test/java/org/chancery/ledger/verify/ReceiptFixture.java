@@ -18,6 +18,8 @@ public final class ReceiptFixture implements AutoCloseable {
     public static final String ORIGIN = "chancery.example/main";
     public static final Instant SIGNED = Instant.parse("2026-11-24T01:02:03.456Z");
 
+    public static final FakeCosigner WITNESS = new FakeCosigner("fixture.example/witness");
+
     public final LogSigningKeys key;
     public final LogStore store;
 

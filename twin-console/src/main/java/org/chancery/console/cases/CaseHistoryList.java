@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.ReceiptLink;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
@@ -100,7 +101,7 @@ class CaseHistoryList extends Div {
             plain.addClassName("trail-steps");
             item.add(plain);
         }
-        Anchor receipt = Widgets.downloadLink("receipts/" + number + "/" + leaf, getTranslation("trail.receipt"));
+        Anchor receipt = new ReceiptLink("receipts/" + number + "/" + leaf, getTranslation("trail.receipt"));
         receipt.setAriaLabel(getTranslation("trail.receipt.of", String.valueOf(leaf)));
         Span leafLabel = new Span(getTranslation("trail.leaf", String.valueOf(leaf)));
         item.add(Widgets.box("trail-foot", leafLabel, receipt, pastStateLink(leaf)));
@@ -117,7 +118,7 @@ class CaseHistoryList extends Div {
 
     private Div counterpartLinks(CounterpartRecord other) {
         String entry = String.valueOf(other.entry());
-        Anchor receipt = Widgets.downloadLink(
+        Anchor receipt = new ReceiptLink(
                 other.receiptUrl(), other.shard() + "-" + entry + ".receipt", getTranslation("trail.other.receipt"));
         return Widgets.box(
                 "links", new Anchor(other.ledgerUrl(), getTranslation("trail.other", entry, other.shard())), receipt);

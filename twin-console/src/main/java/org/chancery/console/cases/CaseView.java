@@ -23,6 +23,7 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.ReceiptLink;
 import org.chancery.console.shell.TermNameResolver;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
@@ -249,7 +250,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
     }
 
     private Paragraph proofPageLink() {
-        Anchor page = Widgets.downloadLink("receipts/" + number, t("case.page"));
+        Anchor page = new ReceiptLink("receipts/" + number, t("case.page"));
         return Widgets.styled(new Paragraph(page, new Span(t("case.page.hint"))), "case-proof");
     }
 }

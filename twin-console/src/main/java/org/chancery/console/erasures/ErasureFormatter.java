@@ -11,6 +11,7 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.ReceiptLink;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.ErasureService.AffectedDocument;
@@ -148,7 +149,7 @@ public final class ErasureFormatter {
     }
 
     private Anchor certificateLink(Progress erasure, String basePath, Locale locale) {
-        return Widgets.downloadLink(basePath + erasure.id(), message(locale, "erasure.certificate.get"));
+        return new ReceiptLink(basePath + erasure.id(), message(locale, "erasure.certificate.get"));
     }
 
     public String formatTime(java.time.Instant at, Locale locale) {

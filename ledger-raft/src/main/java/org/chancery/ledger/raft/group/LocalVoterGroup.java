@@ -23,6 +23,7 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.LedgerStatus;
+import org.chancery.ledger.Receipt;
 import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
@@ -46,6 +47,7 @@ import org.chancery.ledger.raft.voter.PeerRpc;
 import org.chancery.ledger.raft.voter.ReplicatedSubjectKeyStore;
 import org.chancery.ledger.raft.voter.RunningVoter;
 import org.chancery.ledger.raft.voter.VoterSlot;
+import org.chancery.ledger.verify.SiblingLogs;
 import org.chancery.ledger.witness.ClusterWitnessSetup;
 import org.chancery.ledger.witness.LocalWitnessSetup;
 import org.chancery.ledger.witness.WitnessRegistry;
@@ -71,7 +73,7 @@ public final class LocalVoterGroup implements AutoCloseable {
     private final Clock clock;
     private final GroupTopology topology;
     private final Map<String, VoterSlot> slots = new LinkedHashMap<>();
-    private final Map<String, Ledger> ledgers = new LinkedHashMap<>();
+    private final Map<String, VoterLedger> ledgers = new LinkedHashMap<>();
     private final SubjectKeyStore subjectKeys;
     private final GroupKeyManager keys;
     private final Optional<LogKeyCoordinator> keyCoordinator;
@@ -101,7 +103,8 @@ public final class LocalVoterGroup implements AutoCloseable {
         PeerRpc rpc = first().rpc();
         this.witnesses = topology.isStandalone()
                 ? LocalWitnessSetup.start(config.data(), config.witnesses(), keys.verifierKey(), clock)
-                : ClusterWitnessSetup.start(config.data(), topology.nodeNumber(), keys.verifierKey(), clock, rpc);
+                : ClusterWitnessSetup.start(
+                        config.data(), topology.nodeNumber(), keys.verifierKey(), clock, rpc, this::store);
         keyCoordinator.ifPresent(coordinator -> coordinator.keyManager().onChange(witnesses::setLogKeys));
         this.subjectKeys = new ReplicatedSubjectKeyStore(first(), config.appendTimeout(), this::isRunning);
         this.diskMonitor = topology.isStandalone()
@@ -202,6 +205,17 @@ public final class LocalVoterGroup implements AutoCloseable {
     /** Returns the witnesses that cosign the local voters' checkpoints. */
     public WitnessRegistry witnesses() {
         return witnesses;
+    }
+
+    /** Returns a main ledger receipt even if too few witnesses cosign it. A key's revocation must not depend on them. */
+    public Receipt bestEffortReceipt(long index) {
+        return ledgers.get(first().id()).bestEffortReceipt(index);
+    }
+
+    private LogStore store(String origin) {
+        return origin.equals(config.origin())
+                ? first().requireRunning().main().store()
+                : first().requireReplica(SiblingLogs.name(origin)).store();
     }
 
     /** The verifier key of the log (C2SP signed-note), one line. */

@@ -33,6 +33,7 @@ class LaggingVoterIT {
         try (LocalVoterGroup group = LocalVoterGroup.start(config, RaftSettings.DEFAULT, Clock.systemUTC())) {
             VoterGroupFixture.appendWithRetry(group.ledger());
             VoterGroupFixture.awaitEqualHeads(group);
+            group.ledger().receipt(0); // waits until this size is witnessed
             // Holding this lock blocks the voter's apply thread.
             synchronized (group.slot("voter-3").dispatcher()) {
                 Ledger behind = group.ledger("voter-3");

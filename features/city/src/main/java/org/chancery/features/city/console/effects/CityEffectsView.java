@@ -16,6 +16,7 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.PublicLayout;
+import org.chancery.console.shell.ReceiptLink;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
@@ -75,7 +76,7 @@ public class CityEffectsView extends AbstractConsoleView {
         EffectDirection direction = EffectDirection.of(effect);
         Span verdict = Widgets.span("tag", t("effects.change." + direction));
         H2 place = new H2(twin.publicName(effect.subject(), language).orElse(t("effects.unnamed")));
-        Anchor receipt = Widgets.downloadLink(
+        Anchor receipt = new ReceiptLink(
                 "api/receipts/" + effect.leaf(),
                 effect.caseNumber() + ".receipt",
                 t("effects.receipt", effect.caseNumber()));
