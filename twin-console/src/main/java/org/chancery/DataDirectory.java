@@ -88,7 +88,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Subject keys pass through files that are protected only by the directory's permissions. */
-    private static void requireRestrictedPermissions(Path path) throws IOException {
+    public static void requireRestrictedPermissions(Path path) throws IOException {
         if (!isPosix(path)) {
             return;
         }

@@ -1,5 +1,6 @@
 package org.chancery;
 
+import java.time.LocalDate;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.chancery.ledger.LedgerNodeConfig;
@@ -29,6 +30,10 @@ public final class OfflineNode implements AutoCloseable {
         return context.getBean(ChanceryProperties.class);
     }
 
+/** Returns all settings, including those outside {@link ChanceryProperties}. */
+public Environment environment() { return context.getEnvironment(); }
+
+
     public LedgerNodeConfig ledgerConfig() {
         return NodeConfiguration.ledgerNodeConfig(properties().data(), properties());
     }
@@ -48,6 +53,10 @@ public final class OfflineNode implements AutoCloseable {
     public boolean isLogOnly() {
         return LogOnlyConfiguration.appliesTo(properties());
     }
+
+/** Returns the last day for which deadlines can be computed. */
+public static LocalDate lastCalendarDay(ChanceryProperties properties) { return NodeConfiguration.calendar(properties).lastDay(); }
+
 
     /** Starts the node's voters. The caller closes the result. */
     public LedgerNode startLedger(DataDirectory directory) {

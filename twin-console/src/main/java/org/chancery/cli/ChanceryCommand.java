@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:Success, or a positive verdict.",
-            "1:A negative verdict (verify, witness, audit and repair only).",
+            "1:A negative verdict (verify, witness, audit, repair and doctor only).",
             "2:The command could not run."
         })
 public final class ChanceryCommand {
@@ -60,11 +60,14 @@ public final class ChanceryCommand {
     static CommandLine create(CliTerminal terminal) {
         ChanceryCommand root = new ChanceryCommand(terminal);
         return new CommandLine(root)
-                .addSubcommand(new RunCommand(terminal))
+                .addSubcommand(new InitCommand(terminal))
+.addSubcommand(new RunCommand(terminal))
+.addSubcommand(new DoctorCommand(terminal))
                 .addSubcommand(new ClusterCommand(terminal))
                 .addSubcommand(new JoinCommand(terminal))
                 .addSubcommand(new UserCommand(terminal))
-                .addSubcommand(new NodesCommand(terminal))
+                .addSubcommand(new RecoverAdminCommand(terminal))
+.addSubcommand(new NodesCommand(terminal))
                 .addSubcommand(new ShardsCommand(terminal))
                 .addSubcommand(VerifySubcommand.create(terminal))
                 .addSubcommand(new WitnessCommand(

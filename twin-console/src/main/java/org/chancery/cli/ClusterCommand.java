@@ -94,7 +94,7 @@ final class ClusterCommand extends ServerCommand {
             bootstrap();
         }
         requireCompleteCluster();
-        List<String> runOptions = withCity() ? List.of("--profile", profile, "--city") : List.of("--profile", profile);
+        List<String> runOptions = withCity() ? List.of("--profile", profile(nodeDirectory(1)), "--city") : List.of("--profile", profile(nodeDirectory(1)));
         List<NodeProcess> processes = new ArrayList<>();
         for (int i = 1; i <= nodes; i++) {
             processes.add(new NodeProcess("node-" + i, nodeDirectory(i), port + i, runOptions, out));
@@ -129,7 +129,7 @@ final class ClusterCommand extends ServerCommand {
     }
 
     private void bootstrap() throws IOException {
-        try (OfflineNode settings = new OfflineNode("--spring.profiles.active=" + profile)) {
+        try (OfflineNode settings = new OfflineNode("--spring.profiles.active=" + profile(nodeDirectory(1)))) {
             IntStream.rangeClosed(1, nodes).mapToObj(this::nodeDirectory).forEach(settings::unlockKeystores);
         }
         List<ClusterSetup.NodeSpec> specs = new ArrayList<>();

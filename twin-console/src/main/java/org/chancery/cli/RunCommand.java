@@ -26,7 +26,7 @@ final class RunCommand extends ServerCommand {
     public Integer call() {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("server.port", String.valueOf(port));
-        settings.put("spring.profiles.active", profile);
+        settings.put("spring.profiles.active", profile(options.data));
         if (withCity()) {
             settings.put("chancery.city.enabled", "true");
             settings.put("chancery.city.simulated", "true");

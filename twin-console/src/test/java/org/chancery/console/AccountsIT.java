@@ -1,5 +1,6 @@
 package org.chancery.console;
 
+import java.util.regex.MatchResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
@@ -18,11 +19,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.commons.codec.binary.Base32;
 import org.awaitility.Awaitility;
-import org.chancery.AccountBootstrap;
 import org.chancery.Application;
 import org.chancery.cli.CommandRun;
 import org.chancery.testkit.Requires;
@@ -58,21 +57,11 @@ class AccountsIT {
         smtp.setServerStartupTimeout(60_000);
         mail = new GreenMail(smtp);
         mail.start();
-        Path data = home;
-        invitations = Stream.of("ann", "bob")
-                .map(name -> AccountBootstrap.inviteAdministrator(data, name, Instant.now())
-                        .invitationLink(""))
-                .toList();
-        application = Application.node()
-                .run(
-                        "--server.port=0",
-                        "--spring.profiles.active=prod",
-                        "--chancery.data=" + data,
-                        "--chancery.mail.console=https://office.example",
-                        "--chancery.mail.host=127.0.0.1",
-                        "--chancery.mail.port=" + mail.getSmtp().getPort(),
-                        "--chancery.mail.security=none",
-                        "--chancery.mail.from=accounts@office.example");
+        Path data = home.resolve("data");
+CommandRun init = CommandRun.of("init", "--data=" + data, "--secrets=" + home.resolve("secrets"), "--url=https://office.example", "--zone=Asia/Shanghai", "--admin=ann", "--admin=bob",
+"--set=chancery.mail.host=127.0.0.1", "--set=chancery.mail.port=" + mail.getSmtp().getPort(), "--set=chancery.mail.security=none", "--set=chancery.mail.from=accounts@office.example");
+invitations = Pattern.compile("invitation#.+").matcher(init.text()).results().map(MatchResult::group).toList();
+application = Application.node().run("--server.port=0", "--spring.profiles.active=prod", "--chancery.data=" + data, "--spring.config.import=file:" + data.resolve("node.properties"));
         console = ConsoleFixture.connectTo(
                 ((WebServerApplicationContext) application).getWebServer().getPort());
     }
