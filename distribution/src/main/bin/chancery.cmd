@@ -10,5 +10,9 @@ if errorlevel 1 (
   exit /b 2
 )
 
-"%JAVA%" --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow %JAVA_OPTS% -jar "%~dp0..\lib\chancery.jar" %*
+rem The JVM exits with 3, which would be mistaken for a result of these short-lived commands.
+set "ON_OOM=-XX:+ExitOnOutOfMemoryError"
+for %%c in (verify audit rekey) do if "%~1"=="%%c" set "ON_OOM="
+
+"%JAVA%" --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow %ON_OOM% %JAVA_OPTS% -jar "%~dp0..\lib\chancery.jar" %*
 exit /b %ERRORLEVEL%

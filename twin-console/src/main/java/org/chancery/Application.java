@@ -1,5 +1,6 @@
 package org.chancery;
 
+import org.chancery.http.HttpLimitConfiguration;
 import com.vaadin.flow.component.dependency.JsModule;
 import com.vaadin.flow.component.dependency.NpmPackage;
 import com.vaadin.flow.component.dependency.StyleSheet;
@@ -24,6 +25,7 @@ import org.springframework.context.annotation.Import;
 @ConfigurationPropertiesScan("org.chancery")
 @Import({
     NodeConfiguration.class,
+    HttpLimitConfiguration.class,
     ConsoleConfiguration.class,
     SlaConfiguration.class,
     OrganisationConfiguration.class,

@@ -6,7 +6,7 @@ import java.time.Clock;
 import java.util.List;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
-import org.chancery.console.api.AnonymousRateLimiter;
+import org.chancery.http.RequestRateLimiter;
 import org.chancery.console.api.LogKeyFile;
 import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.erasures.ErasureFormatter;
@@ -130,9 +130,9 @@ class ConsoleConfiguration {
     }
 
     @Bean
-    AnonymousRateLimiter anonymousRateLimiter(ChanceryProperties properties, Clock clock) {
+    RequestRateLimiter anonymousRateLimiter(ChanceryProperties properties, Clock clock) {
         ChanceryProperties.AnonymousRateLimit limit = properties.anonymousRateLimit();
-        return new AnonymousRateLimiter(limit.burst(), limit.perMinute(), clock);
+        return new RequestRateLimiter(limit.burst(), limit.perMinute(), clock);
     }
 
     @Bean

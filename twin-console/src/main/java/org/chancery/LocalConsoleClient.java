@@ -21,7 +21,7 @@ import org.springframework.boot.web.server.WebServerSslBundle;
  * node's certificate; the host name in it is ignored.
  *
  * @param scheme {@code http} or {@code https}
- * @param address supplies the host and port for each call
+ * @param address supplies the host, port and context path for each call
  */
 record LocalConsoleClient(String scheme, Supplier<String> address, HttpClient client) {
 

@@ -1,5 +1,6 @@
 package org.chancery;
 
+import org.chancery.http.HttpLimitConfiguration;
 import com.vaadin.flow.spring.SpringBootAutoConfiguration;
 import com.vaadin.flow.spring.SpringSecurityAutoConfiguration;
 import com.vaadin.flow.spring.VaadinScopesConfig;
@@ -44,7 +45,7 @@ import org.springframework.web.servlet.function.ServerResponse;
             UserDetailsServiceAutoConfiguration.class
         })
 @EnableConfigurationProperties(ChanceryProperties.class)
-@Import({ActuatorSecurityConfiguration.class, DiskMetrics.class, StartupReporter.class})
+@Import({ActuatorSecurityConfiguration.class, HttpLimitConfiguration.class, DiskMetrics.class, StartupReporter.class})
 class LogOnlyConfiguration {
 
     private final MessageBundles texts = new MessageBundles(List.of("org.chancery.console.messages"));

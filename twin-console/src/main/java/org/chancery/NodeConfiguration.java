@@ -1,5 +1,10 @@
 package org.chancery;
 
+import java.util.Objects;
+import org.chancery.http.ForwardedActorFilter;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.core.annotation.Order;
+import org.springframework.security.web.DefaultSecurityFilterChain;
 import com.vaadin.flow.component.html.H2;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
@@ -294,6 +299,7 @@ class NodeConfiguration {
     @Bean
     @Conditional(ClusterCondition.class)
     FilterRegistrationBean<Filter> engineRestRelay(
+FilterRegistrationBean<ForwardedActorFilter> actors,
             Engine engine,
             ShardRegistry shards,
             Environment environment,
@@ -303,13 +309,30 @@ class NodeConfiguration {
                 server.getSsl(),
                 certificates,
                 () -> environment.getProperty("server.address", "127.0.0.1") + ":"
-                        + environment.getRequiredProperty("local.server.port"));
-        RestForwardingFilter.registerService(engine, localClient);
+                        + environment.getRequiredProperty("local.server.port") + Objects.toString(server.getServlet().getContextPath(), ""));
+        RestForwardingFilter.registerService(engine, localClient, actors.getFilter());
         FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>(new RestForwardingFilter(shards));
         filter.addUrlPatterns(ENGINE_REST);
         filter.setOrder(Ordered.LOWEST_PRECEDENCE - 1);
         return filter;
     }
+
+    /** Runs before the rate limits and the security filters. A ticket has no effect on other paths. */
+    @Bean
+    FilterRegistrationBean<ForwardedActorFilter> forwardedActorFilter() {
+        FilterRegistrationBean<ForwardedActorFilter> filter = new FilterRegistrationBean<>(new ForwardedActorFilter());
+        filter.addUrlPatterns(ENGINE_REST);
+        filter.setOrder(Ordered.HIGHEST_PRECEDENCE + 1);
+        return filter;
+    }
+
+    /** A forwarded request has passed the security filters of the node that received it. */
+    @Bean
+    @Order(-1)
+    SecurityFilterChain forwardedFilterChain() {
+        return new DefaultSecurityFilterChain(ForwardedActorFilter::isForwarded);
+    }
+
 
     /** Matches if the data directory belongs to a cluster node. */
     static final class ClusterCondition implements Condition {

@@ -1,5 +1,10 @@
 package org.chancery;
 
+import org.chancery.engine.Actor;
+import java.net.URI;
+import org.chancery.http.ForwardedActorFilter;
+import java.util.regex.Pattern;
+import java.net.URISyntaxException;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -34,21 +39,23 @@ import tools.jackson.databind.json.JsonMapper;
  * Forwards Operaton REST calls from a standby to the leader of the shard in the URL. Reads are served locally, as are
  * process starts and task commands, which the engine forwards itself.
  *
- * <p>The request travels over the cluster connections, and the leader repeats it against its own endpoint with the
- * caller's credentials. It therefore passes the same checks, and no password crosses the network in plaintext.
+ * <p>The request travels over the cluster connections, and the leader repeats it against its own endpoint as the
+ * actor that the standby authenticated. It therefore passes the same checks, and credentials never leave the standby.
  */
 final class RestForwardingFilter implements Filter {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final int MAX_BYTES = 8 * 1024 * 1024;
+    
+    /** Paths that a parser could resolve to a place outside the engine's servlet. */
+    private static final Pattern AMBIGUOUS_PATH = Pattern.compile("\\.\\.|//|[;\\\\]");
 
-    /** Headers that identify the caller and describe the content and the expected response. */
+    /** Headers that describe the content and the expected response. */
     private static final List<String> REQUEST_HEADERS = List.of(
-            "Authorization",
+            
             "Content-Type",
             "Accept",
             "Accept-Language",
-            "Idempotency-Key",
+            "Idempotency-Key", TraceFilter.PARENT,
             ReadConsistencyFilter.AFTER_HEADER);
 
     private static final List<String> RESPONSE_HEADERS =
@@ -61,19 +68,19 @@ final class RestForwardingFilter implements Filter {
     public interface RestWriteService extends AtMostOnceService {
         @Permission(Permission.Check.NODE)
         @Command(value = "engine-rest.write", abandonOnLeaderChange = true)
-        Optional<ForwardedResponse> write(ForwardedRequest request);
+        Optional<ForwardedResponse> write(Actor actor, ForwardedRequest request);
     }
 
-    /** @param site the scheme, host and port that the caller used */
+    /** @param site the scheme, host, port and context path that the caller used */
     public record ForwardedRequest(
-            String method, String site, String address, String client, Map<String, String> headers, byte[] body) {}
+            String method, String site, String address,  Map<String, String> headers, byte[] body) {}
 
     public record ForwardedResponse(int status, Map<String, String> headers, byte[] body) {}
 
-    private record LocalRestWriter(Engine shard, LocalConsoleClient localClient) implements RestWriteService {
+    private record LocalRestWriter(Engine shard, LocalConsoleClient localClient, ForwardedActorFilter actors) implements RestWriteService {
         @Override
-        public Optional<ForwardedResponse> write(ForwardedRequest request) {
-            return isWritable() ? Optional.of(execute(localClient, request)) : Optional.empty();
+        public Optional<ForwardedResponse> write(Actor actor, ForwardedRequest request) {
+            return isWritable() ? Optional.of(actors.withTicket(actor, ticket -> execute(localClient, request, ticket))) : Optional.empty();
         }
 
         @Override
@@ -96,8 +103,8 @@ final class RestForwardingFilter implements Filter {
     }
 
     /** Adds the service that the filter calls to all of an engine's shards. */
-    static void registerService(Engine engine, LocalConsoleClient localClient) {
-        engine.register(RestWriteService.class, shard -> new LocalRestWriter(shard, localClient));
+    static void registerService(Engine engine, LocalConsoleClient localClient, ForwardedActorFilter actors) {
+        engine.register(RestWriteService.class, shard -> new LocalRestWriter(shard, localClient, actors));
     }
 
     @Override
@@ -108,16 +115,16 @@ final class RestForwardingFilter implements Filter {
         String shard = EngineRestEndpoint.shardForPath(path);
         boolean local = request.getMethod().equals("GET")
                 || EngineRestEndpoint.isForwardedToLeader(request.getMethod(), path)
-                || request.getContentLengthLong() > MAX_BYTES;
+                ;
         Optional<RestWriteService> service = local ? Optional.empty() : findService(shard);
         if (service.filter(RestWriteService::shouldForward).isEmpty()) {
-            chain.doFilter(incoming, outgoing); // the engine rejects oversized requests, or reports why it cannot write
+            chain.doFilter(incoming, outgoing); // the engine handles it, or reports why it cannot write
             return;
         }
         ForwardedRequest call = toForwardedRequest(request);
         Optional<ForwardedResponse> reply;
         try {
-            reply = service.get().write(call);
+            reply = service.get().write(ForwardedActorFilter.findActor(request).orElseThrow(), call);
         } catch (EngineException.UnknownOutcome e) {
             reply = Optional.of(unknownOutcome(e.getCause().getMessage()));
         }
@@ -146,14 +153,15 @@ final class RestForwardingFilter implements Filter {
         RequestTraceContext.current()
                 .ifPresent(trace -> headers.put(TraceFilter.PARENT, TraceFilter.formatHeader(trace)));
         String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
-        StringBuffer url = request.getRequestURL();
+        String path = request.getRequestURI().substring(request.getContextPath().length());
+StringBuffer url = request.getRequestURL();
         return new ForwardedRequest(
                 request.getMethod(),
-                url.substring(0, url.length() - request.getRequestURI().length()),
-                request.getRequestURI() + query,
-                request.getRemoteAddr(),
+                url.substring(0, url.length() - path.length()),
+                path + query,
+                
                 headers,
-                request.getInputStream().readNBytes(MAX_BYTES));
+                request.getInputStream().readAllBytes()); // bounded by RequestBodyFilter
     }
 
     /** The leader may have executed the request before it failed. */
@@ -164,16 +172,31 @@ final class RestForwardingFilter implements Filter {
                 "message",
                         "The leader did not respond. It is not known whether the call took effect: check before you"
                                 + " repeat it, or repeat it with the same Idempotency-Key. (" + reason + ")");
-        return new ForwardedResponse(504, Map.of("Content-Type", "application/json"), JSON.writeValueAsBytes(body));
+        return error(504, body);
+}
+
+private static ForwardedResponse error(int status, Map<String, Object> body) {
+return new ForwardedResponse(status, Map.of("Content-Type", "application/json"), JSON.writeValueAsBytes(body));
     }
 
-    /** Executes a forwarded request on the leader. */
-    private static ForwardedResponse execute(LocalConsoleClient localClient, ForwardedRequest call) {
+    private static boolean isEngineAddress(String address) {
+ try {
+ return address.startsWith("/engine-rest/") && !AMBIGUOUS_PATH.matcher(new URI(address).getPath()).find();
+ } catch (URISyntaxException e) {
+ return false;
+ }
+ }
+
+    /** Executes a forwarded request on the leader. The sender chooses neither the host, the servlet nor other headers. */
+    private static ForwardedResponse execute(LocalConsoleClient localClient, ForwardedRequest call, String ticket) {
+ if (!isEngineAddress(call.address())) {
+ return error(400, Map.of("type", "Refused", "reason", "rest.address", "message", "The address is not a plain path below /engine-rest. Nothing was changed."));
+ }
         HttpRequest.Builder request = HttpRequest.newBuilder(localClient.resolve(call.address()))
                 .timeout(TIMEOUT)
-                .header("X-Forwarded-For", call.client())
+                .header(ForwardedActorFilter.HEADER, ticket)
                 .method(call.method(), HttpRequest.BodyPublishers.ofByteArray(call.body()));
-        call.headers().forEach(request::header);
+        REQUEST_HEADERS.stream().filter(call.headers()::containsKey).forEach(name -> request.header(name, call.headers().get(name)));
         try {
             HttpResponse<byte[]> response =
                     localClient.client().send(request.build(), HttpResponse.BodyHandlers.ofByteArray());

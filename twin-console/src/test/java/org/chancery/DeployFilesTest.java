@@ -86,4 +86,12 @@ class DeployFilesTest {
         assertThat(checked.waitFor()).as(output).isZero();
         assertThat(output).doesNotContain("chancery.service:");
     }
+
+
+    @Test
+    void startScriptsMakeTheJvmExitWhenItRunsOutOfMemory() {
+        for (String script : List.of("chancery", "chancery.cmd")) {
+            assertThat(Path.of("../distribution/src/main/bin", script)).content().contains("-XX:+ExitOnOutOfMemoryError");
+        }
+    }
 }

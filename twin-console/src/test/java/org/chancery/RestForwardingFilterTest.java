@@ -1,5 +1,8 @@
 package org.chancery;
 
+import org.chancery.engine.Actor;
+import java.util.Set;
+import org.chancery.http.ForwardedActorFilter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -56,7 +59,11 @@ class RestForwardingFilterTest {
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
     private static final ShardRegistry STANDBY = FakeShardRegistry.only(engine(EngineAvailability.STANDBY, "voter-1"));
 
-    private final List<String> parents = new ArrayList<>();
+    private static final ForwardedActorFilter ACTORS = new ForwardedActorFilter();
+ private static final Actor WORKER = new Actor("p-worker", "tax", Set.of(), Set.of("tax-worker"));
+
+ private final List<String> parents = new ArrayList<>();
+    private final Map<String, List<String>> received = new HashMap<>();
     private HttpServer leader;
 
     @TempDir
@@ -70,6 +77,7 @@ class RestForwardingFilterTest {
     private void startLeader(HttpServer server) {
         leader = server;
         leader.createContext("/", call -> {
+            received.putAll(call.getRequestHeaders());
             parents.add(call.getRequestHeaders().getFirst("traceparent"));
             call.getResponseHeaders().add("Chancery-Leaf", "7, 8");
             byte[] links = links("http://" + address()).getBytes(UTF_8);
@@ -98,6 +106,32 @@ class RestForwardingFilterTest {
     void relayedCallKeepsItsTraceAndBringsBackTheLeaves() throws Exception {
         assertForwards(LocalConsoleClient.of(null, null, this::address));
     }
+
+
+    @Test
+    void credentialsAreNotForwarded() throws Exception {
+        MockHttpServletRequest request = authenticatedPost("/engine-rest/message");
+        request.addHeader("Authorization", "Basic secret");
+        request.addHeader("Cookie", "JSESSIONID=secret");
+        FakePeers members = new FakePeers();
+        members.filter(STANDBY, LocalConsoleClient.of(null, null, this::address))
+                .doFilter(request, new MockHttpServletResponse(), new MockFilterChain());
+        assertThat(members.payloads).contains("/engine-rest/message", WORKER.personId()).doesNotContain("secret");
+        assertThat(received).isNotEmpty().doesNotContainKeys("Authorization", "Cookie");
+    }
+
+    @Test
+    void memberCannotMakeTheLeaderCallAnotherHostOrPath() throws Exception {
+        RestForwardingFilter filter = new FakePeers().filter(STANDBY, LocalConsoleClient.of(null, null, this::address));
+        for (String target : List.of("@" + address() + "/engine-rest/message", "/api/shards", "/engine-rest/../login",
+                "/engine-rest/%2e%2E/login", "/engine-rest/..;/login", "//host/engine-rest/message", "/engine-rest/a b")) {
+            MockHttpServletResponse response = new MockHttpServletResponse();
+            filter.doFilter(authenticatedPost(target), response, new MockFilterChain());
+            assertThat(response.getStatus()).as(target).isEqualTo(400);
+        }
+        assertThat(received).isEmpty();
+    }
+
 
     /** The certificate holds the public host name, not the address the node uses to call itself. */
     @Test
@@ -220,7 +254,7 @@ class RestForwardingFilterTest {
             Thread.currentThread().interrupt(); // ends the search without waiting for its timeout
             throw new LedgerException.Unavailable("refused", null);
         };
-        MockHttpServletRequest request = new MockHttpServletRequest("POST", "/engine-rest/message");
+        MockHttpServletRequest request = authenticatedPost("/engine-rest/message");
         request.setContent("{\"fee\": 1.10}".getBytes(UTF_8));
         MockFilterChain chain = new MockFilterChain();
 
@@ -232,7 +266,7 @@ class RestForwardingFilterTest {
     }
 
     private MockHttpServletResponse post(ShardRegistry shards, FakePeers members, String path) throws Exception {
-        MockHttpServletRequest request = new MockHttpServletRequest("POST", "/engine-rest" + path);
+        MockHttpServletRequest request = authenticatedPost("/engine-rest" + path);
         request.setServerName("permits.example");
         request.setPathInfo(path);
         MockHttpServletResponse response = new MockHttpServletResponse();
@@ -240,6 +274,13 @@ class RestForwardingFilterTest {
                 .doFilter(request, response, new MockFilterChain());
         return response;
     }
+
+    private static MockHttpServletRequest authenticatedPost(String uri) {
+        MockHttpServletRequest request = new MockHttpServletRequest("POST", uri);
+        request.setAttribute(ForwardedActorFilter.class.getName(), WORKER);
+        return request;
+    }
+
 
     private static ShardRegistry shardsWithLeader(AtomicReference<String> leader) {
         return FakeShardRegistry.only(engine(EngineAvailability.STANDBY, new FakeClusterMessaging("voter-2", Map.of()) {
@@ -289,7 +330,7 @@ class RestForwardingFilterTest {
 
     private void assertForwards(LocalConsoleClient own) throws Exception {
         RestForwardingFilter relay = new FakePeers().filter(STANDBY, own);
-        MockHttpServletRequest request = new MockHttpServletRequest("POST", "/engine-rest/external-task/1/complete");
+        MockHttpServletRequest request = authenticatedPost("/engine-rest/external-task/1/complete");
         request.addHeader("traceparent", "00-" + TRACE + "-00f067aa0ba902b7-01");
         MockHttpServletResponse response = new MockHttpServletResponse();
         new TraceFilter(STANDBY)
@@ -334,6 +375,7 @@ class RestForwardingFilterTest {
     private static final class FakePeers {
 
         private final List<String> called = new ArrayList<>();
+        private final StringBuffer payloads = new StringBuffer();
         private BiConsumer<String, String> beforeSend = (member, topic) -> {};
 
         /** Returns the filter of a node whose shards have these states and leaders. */
@@ -346,7 +388,7 @@ class RestForwardingFilterTest {
 
         private Engine connect(Engine shard, LocalConsoleClient client) {
             ClusterMessaging peer = new FakeClusterMessaging("peer", new HashMap<>());
-            RestForwardingFilter.registerService(ForwardingEngineFixture.create(peer, EngineAvailability.OPEN), client);
+            RestForwardingFilter.registerService(ForwardingEngineFixture.create(peer, EngineAvailability.OPEN), client, ACTORS);
             ClusterMessaging own = new FakeClusterMessaging("voter-2", new HashMap<>()) {
                 @Override
                 public Optional<String> leader() {
@@ -358,12 +400,13 @@ class RestForwardingFilterTest {
                     beforeSend.accept(member, topic);
                     if (!topic.equals(LeaderForwarder.PROBE_TOPIC)) {
                         called.add(member);
+ payloads.append(new String(payload, UTF_8));
                     }
                     return peer.request("peer", topic, payload, timeout);
                 }
             };
             Engine engine = ForwardingEngineFixture.create(own, shard.availability());
-            RestForwardingFilter.registerService(engine, client);
+            RestForwardingFilter.registerService(engine, client, ACTORS);
             return engine;
         }
     }

@@ -1,5 +1,9 @@
 package org.chancery.engine;
 
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
@@ -24,5 +28,13 @@ public final class DaemonThreads {
     /** Creates a scheduler with one thread, which starts with the first task. */
     public static ScheduledExecutorService scheduler(String name) {
         return Executors.newSingleThreadScheduledExecutor(named(name).factory());
+    }
+
+
+    /** Creates a pool that rejects tasks when its queue is full. Idle threads end after a minute. */
+    public static ExecutorService boundedPool(String name, int threads, int queueSize) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(threads, threads, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(queueSize), numbered(name));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 }

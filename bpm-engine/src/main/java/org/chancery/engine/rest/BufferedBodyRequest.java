@@ -9,10 +9,10 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
-/** A request whose body has already been read and is served from memory. */
+/** A request whose body has already been read and is served from memory, once and without a copy. */
 public final class BufferedBodyRequest extends HttpServletRequestWrapper {
 
-    private final byte[] body;
+    private final BufferStream body;
     private final int contentLength;
 
     BufferedBodyRequest(HttpServletRequest request, byte[] body) {
@@ -22,7 +22,7 @@ public final class BufferedBodyRequest extends HttpServletRequestWrapper {
     /** @param contentLength the length to report; -1 for a chunked request */
     public BufferedBodyRequest(HttpServletRequest request, byte[] body, int contentLength) {
         super(request);
-        this.body = body.clone();
+        this.body = new BufferStream(new ByteArrayInputStream(body));
         this.contentLength = contentLength;
     }
 
@@ -38,7 +38,7 @@ public final class BufferedBodyRequest extends HttpServletRequestWrapper {
 
     @Override
     public ServletInputStream getInputStream() {
-        return new BufferStream(new ByteArrayInputStream(body));
+        return body;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package org.chancery.engine.rest;
 
+import java.util.Map;
+import org.glassfish.jersey.message.internal.HeaderValueException;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -31,7 +33,10 @@ public final class RestExceptionMapper implements ExceptionMapper<Throwable> {
 
     /** Omits the message of a server error, because database errors quote statements and values. */
     private Response toOperatonResponse(Throwable thrown) {
-        Response standard = ExceptionHandlerHelper.getInstance().getResponse(thrown);
+        if (thrown instanceof HeaderValueException) {
+return build(RestErrorResponse.rejected(400, "rest.header", Map.of(), locale()));
+}
+Response standard = ExceptionHandlerHelper.getInstance().getResponse(thrown);
         return standard.getStatus() < 500
                 ? standard
                 : build(RestErrorResponse.of(new EngineException.Failed("REST", thrown), locale()));
@@ -53,7 +58,11 @@ public final class RestExceptionMapper implements ExceptionMapper<Throwable> {
     }
 
     private Locale locale() {
-        return headers.getAcceptableLanguages().stream().findFirst().orElse(Locale.ENGLISH);
+        try {
+return headers.getAcceptableLanguages().stream().findFirst().orElse(Locale.ENGLISH);
+} catch (HeaderValueException malformedHeader) {
+return Locale.ENGLISH;
+}
     }
 
     private static Response build(RestErrorResponse errorResponse) {

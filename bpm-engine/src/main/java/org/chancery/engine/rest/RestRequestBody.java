@@ -99,6 +99,17 @@ record RestRequestBody(JsonNode json) {
         return false;
     }
 
+/** Returns whether a list outside a variable's value contains null, on which Operaton's resources fail. */
+boolean containsNullElement() {
+return containsNullElement(json);
+}
+
+private static boolean containsNullElement(JsonNode node) {
+return node.isArray() ? node.valueStream().anyMatch(element -> element.isNull() || containsNullElement(element))
+: node.propertyStream().anyMatch(member -> !member.getKey().equals("value") && containsNullElement(member.getValue()));
+}
+
+
     /** Converts {@code {"variables": {"name": {"value": …}}}} to a map from name to value. */
     Map<String, Object> variables() {
         Map<String, Object> values = new HashMap<>();
@@ -129,8 +140,8 @@ record RestRequestBody(JsonNode json) {
         return Optional.ofNullable(json.path(member).textValue());
     }
 
-    /** Serialises the body. */
+    /** Serialises the body. A missing one becomes an empty object, because Operaton's resources fail on null. */
     byte[] toBytes() throws IOException {
-        return json.isMissingNode() ? new byte[0] : JSON.writeValueAsBytes(json);
+        return JSON.writeValueAsBytes(json.isMissingNode() || json.isNull() ? Map.of() : json);
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.ledger.witness;
 
+import java.util.Map;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -28,6 +29,12 @@ public final class WitnessServer implements AutoCloseable {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String SIZE = "text/x.tlog.size";
 
+    static {
+        // The JDK's server has only these process-wide settings, and by default waits forever for any number of clients.
+        Map.of("jdk.httpserver.maxConnections", "512", "sun.net.httpserver.maxReqHeaderSize", "16384", "sun.net.httpserver.maxReqTime", "20", "sun.net.httpserver.maxRspTime", "120")
+                .forEach(System.getProperties()::putIfAbsent);
+    }
+
     private final Witness witness;
     private final HttpServer server;
 
@@ -36,6 +43,9 @@ public final class WitnessServer implements AutoCloseable {
 
     /** Limits clients that use many addresses. */
     private final WitnessRateLimiter globalLimiter = new WitnessRateLimiter(2_000, 400, System::nanoTime);
+
+    /** Limits other requests. Reads and writes are counted separately, so that readers cannot delay cosigning. */
+    private final WitnessRateLimiter requestLimiter = new WitnessRateLimiter(1_000, 100, System::nanoTime);
 
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -65,6 +75,7 @@ public final class WitnessServer implements AutoCloseable {
             byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", reply.contentType());
             exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
+exchange.getResponseHeaders().set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
             exchange.sendResponseHeaders(reply.status(), body.length);
             exchange.getResponseBody().write(body);
             exchange.getResponseBody()
@@ -76,14 +87,15 @@ public final class WitnessServer implements AutoCloseable {
         String path = exchange.getRequestURI().getPath();
         boolean post = exchange.getRequestMethod().equals("POST");
         try {
-            if (path.equals("/add-checkpoint")) {
-                return post ? addCheckpoint(exchange) : text(405, "POST a request of C2SP tlog-witness here\n");
-            }
-            if (witness.attestor().isRateLimited(path)
-                    && !tryAcquire(exchange.getRemoteAddress().getAddress())) {
-                exchange.getResponseHeaders().set("Retry-After", "1");
-                return text(TOO_MANY_REQUESTS, "too many requests; retry in a second\n");
-            }
+            InetAddress caller = exchange.getRemoteAddress().getAddress();
+boolean allowed = witness.attestor().isRateLimited(path) ? tryAcquire(caller) : requestLimiter.tryAcquire(WitnessRateLimiter.network(caller) + (post ? " write" : " read"));
+if (!allowed) {
+exchange.getResponseHeaders().set("Retry-After", "1");
+return text(TOO_MANY_REQUESTS, "too many requests; retry in a second\n");
+}
+if (path.equals("/add-checkpoint")) {
+return post ? addCheckpoint(exchange) : text(405, "POST a request of C2SP tlog-witness here\n");
+}
             return exchange.getRequestMethod().equals("GET")
                     ? read(path).map(body -> text(200, body)).orElseGet(() -> text(404, "nothing here\n"))
                     : text(405, "only GET\n");

@@ -1,5 +1,6 @@
 package org.chancery.perf.cli;
 
+import org.chancery.perf.hostile.HostileBench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,6 +131,12 @@ public final class BenchLauncher {
     int histories(@Parameters(arity = "0..1") Optional<Path> directory) throws Exception {
         return exitCode(LinearizabilityBench.run(directory));
     }
+
+    @Command
+    int hostile(@Parameters(defaultValue = "10") int minutes) throws Exception {
+        return reportTargets(HostileBench.run(keptDirectory("hostile"), Duration.ofMinutes(minutes)));
+    }
+
 
     @Command
     void inbox(

@@ -60,6 +60,7 @@ public record ApplicationNodeLauncher(Path jar, MultiProcessCluster cluster) {
     /** Returns the command that runs the application with the demo profile. */
     public static List<String> command(Path jar, List<String> jvmOptions, int port, Path data, String origin) {
         List<String> command = new ArrayList<>(List.of(ChildProcesses.jdkTool("java")));
+        command.add("-XX:+ExitOnOutOfMemoryError");
         command.addAll(jvmOptions);
         command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-jar", jar.toString(), "run", "--profile=demo"));
         command.addAll(List.of("--port=" + port, "--data=" + data, "--set=chancery.origin=" + origin));

@@ -96,7 +96,7 @@ public final class RegistrationWorkload {
     }
 
     /** Returns each department's form input, varied per case for realism. */
-    private static List<Map<String, Object>> taskInputs(long serial) {
+    public static List<Map<String, Object>> taskInputs(long serial) {
         String reference = Long.toString(FIRST_NUMBER + serial * STRIDE % SPAN);
         return List.of(
                 Map.of("registrarDecision", "grant"),
@@ -118,7 +118,8 @@ public final class RegistrationWorkload {
         return new Actor("p-" + department + "-" + client, department, Set.of(Actor.Role.CLERK), Set.of(department));
     }
 
-    private static Map<String, Object> application(long serial, String division) {
+    /** Returns the form input of an application. */
+public static Map<String, Object> application(long serial, String division) {
         return Map.ofEntries(
                 Map.entry("companyName", "乌鲁木齐云杉" + serial + "软件有限公司"),
                 Map.entry("companyType", "limited"),

@@ -1,5 +1,6 @@
 package org.chancery.perf.inbox;
 
+import org.chancery.perf.cluster.ConsoleProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,8 @@ import org.chancery.perf.faults.ChildJvms;
  * @param jvmOptions the application's JVM options
  */
 public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
+
+static final int HEAP_MEGABYTES = 2_048;
 
     /** With fewer open tasks, the clerks would run out of work. */
     private static final int OPEN_PER_SECOND = 10;
@@ -54,7 +57,7 @@ public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
         Files.deleteIfExists(report);
         Files.deleteIfExists(output);
         long start = System.nanoTime();
-        try (ConsoleProcess console = new ConsoleProcess(jar, data, jvmOptions)) {
+        try (ConsoleProcess console = new ConsoleProcess(jar, data, InboxDataset.ORIGIN, HEAP_MEGABYTES, jvmOptions)) {
             List<String> command = gatlingCommand(console, open, seconds, report);
             Process gatling = ChildProcesses.start(new ProcessBuilder(command), output);
             try {
@@ -76,7 +79,7 @@ public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
                         "The node: %.1f processors busy; heap after a full collection %d MB, of %d allowed; peak resident %s",
                         busy,
                         console.heapMegabytes(),
-                        ConsoleProcess.HEAP_MEGABYTES,
+                        HEAP_MEGABYTES,
                         console.peakResidentMegabytes()
                                 .map(peak -> peak + " MB")
                                 .orElse("unknown")));

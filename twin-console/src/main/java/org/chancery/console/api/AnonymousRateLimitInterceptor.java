@@ -1,5 +1,7 @@
 package org.chancery.console.api;
 
+import org.chancery.console.security.ClientNetwork;
+import org.chancery.http.RequestRateLimiter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
@@ -10,17 +12,17 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Applies {@link AnonymousRateLimiter} to anonymous requests for receipts, models and statements. These are expensive:
+ * Applies a stricter {@link RequestRateLimiter} to anonymous requests for receipts, models and statements. These are expensive:
  * a receipt needs a proof, finding a later one reads the case's records, finding a model reads the deployments, and
- * lists of findings can be long. The log's own files ({@code /checkpoint}, {@code /tile/**}) are not limited, so that
+ * lists of findings can be long. The log's own files ({@code /checkpoint}, {@code /tile/**}) have only the general limit, so that
  * mirrors and witnesses can follow the log.
  */
 @Component
 class AnonymousRateLimitInterceptor implements HandlerInterceptor, WebMvcConfigurer {
 
-    private final AnonymousRateLimiter limiter;
+    private final RequestRateLimiter limiter;
 
-    AnonymousRateLimitInterceptor(AnonymousRateLimiter limiter) {
+    AnonymousRateLimitInterceptor(RequestRateLimiter limiter) {
         this.limiter = limiter;
     }
 
@@ -36,7 +38,7 @@ class AnonymousRateLimitInterceptor implements HandlerInterceptor, WebMvcConfigu
 
         /** Returns the whole seconds, at least one, until the next request is allowed. */
         long retryAfterSeconds() {
-            return Math.max(1, retryAfter.plusSeconds(1).minusNanos(1).toSeconds());
+            return RequestRateLimiter.toSeconds(retryAfter);
         }
     }
 
@@ -57,7 +59,7 @@ class AnonymousRateLimitInterceptor implements HandlerInterceptor, WebMvcConfigu
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
         if (CurrentUser.find().isEmpty()) {
-            limiter.tryAcquire(request.getRemoteAddr()).ifPresent(retryAfter -> {
+            limiter.tryAcquire(ClientNetwork.of(request.getRemoteAddr())).ifPresent(retryAfter -> {
                 throw new TooManyRequestsException(retryAfter);
             });
         }

@@ -1,5 +1,7 @@
 package org.chancery.console.api;
 
+import org.springframework.http.converter.HttpMessageNotReadableException;
+import org.apache.tomcat.util.http.InvalidParameterException;
 import java.util.Locale;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
@@ -98,6 +100,12 @@ class ApiExceptionHandler {
                 .header(HttpHeaders.RETRY_AFTER, seconds)
                 .body(problem);
     }
+
+@ExceptionHandler({InvalidParameterException.class, HttpMessageNotReadableException.class})
+ResponseEntity<ProblemDetail> handleMalformed(Locale locale) {
+return problemResponse(HttpStatus.BAD_REQUEST, texts.getTranslation("api.malformed", locale), "malformed");
+}
+
 
     private ResponseEntity<ProblemDetail> unavailable(Locale locale) {
         return problemResponse(

@@ -1,5 +1,7 @@
 package org.chancery.console.api;
 
+import jakarta.annotation.security.PermitAll;
+import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.util.List;
@@ -26,6 +28,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves cases and receipts as JSON, with the same permissions as the console. */
 @RestController
+@PermitAll
 @RequestMapping("/api")
 class CaseController {
 
@@ -88,6 +91,7 @@ class CaseController {
 
     /** Returns the receipt for a leaf of a shard. It is public, because the record names no person. */
     @Operation(summary = "The receipt of a record, as C2SP tlog-proof")
+    @AnonymousAllowed
     @GetMapping("/receipts/{leaf}")
     ResponseEntity<String> receipt(
             @PathVariable long leaf, @RequestParam(defaultValue = ShardRegistry.MAIN) String shard) {
@@ -103,6 +107,7 @@ class CaseController {
      * check whether a receipt's status is still current.
      */
     @Operation(summary = "The receipt of the newest status of the same case; 204 if there is none")
+    @AnonymousAllowed
     @GetMapping("/receipts/{leaf}/later")
     ResponseEntity<String> laterReceipt(
             @PathVariable long leaf, @RequestParam(defaultValue = ShardRegistry.MAIN) String shard) {

@@ -1,5 +1,6 @@
 package org.chancery.console.api;
 
+import jakarta.annotation.security.RolesAllowed;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.springframework.web.bind.annotation.RestController;
  * which then attests their identity.
  */
 @RestController
+@RolesAllowed("ADMINISTRATOR")
 @RequestMapping("/api/nodes")
 class ClusterNodeController {
 
@@ -39,6 +41,7 @@ class ClusterNodeController {
     }
 
     @Operation(summary = "Lists the nodes and membership changes")
+    @RolesAllowed({"ADMINISTRATOR", "AUDITOR"})
     @GetMapping
     ClusterNodeService.Overview overview() {
         return engine.nodes().overview(CurrentUser.actor());

@@ -1,5 +1,6 @@
 package org.chancery.console.api;
 
+import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Clock;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the model version that was effective at a given time. Public, as it uses only public records. */
 @RestController
+@AnonymousAllowed
 class EffectiveModelController {
 
     private final Engine engine;

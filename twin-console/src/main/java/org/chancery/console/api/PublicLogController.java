@@ -1,5 +1,6 @@
 package org.chancery.console.api;
 
+import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.ByteArrayOutputStream;
@@ -34,6 +35,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the log's public resources. {@code ?shard=NAME} selects the shard for status and witness statements. */
 @RestController
+@AnonymousAllowed
 class PublicLogController {
 
     private static final MediaType TEXT = MediaType.parseMediaType("text/plain;charset=UTF-8");

@@ -1,14 +1,12 @@
 package org.chancery.console.api;
 
+import jakarta.annotation.security.RolesAllowed;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shards.ShardSummary;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardRegistry;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -18,6 +16,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the shards as JSON, for administrators and {@code ./chancery shards}. */
 @RestController
+@RolesAllowed("ADMINISTRATOR")
 @RequestMapping("/api/shards")
 class ShardController {
 
@@ -42,9 +41,6 @@ class ShardController {
     @Operation(summary = "The shards; for administrators")
     @GetMapping
     List<ShardSummary> list() {
-        if (!CurrentUser.actor().hasRole(Actor.Role.ADMINISTRATOR)) {
-            throw new EngineException.NotPermitted("shards.not-listed", Map.of());
-        }
         return shards.all().stream().map(ShardSummary::of).toList();
     }
 

@@ -1,5 +1,7 @@
 package org.chancery.console.api;
 
+import jakarta.annotation.security.RolesAllowed;
+import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
@@ -49,6 +51,7 @@ class SideLedgerController {
     }
 
     /** Serves the C2SP tlog-tiles resources. */
+    @AnonymousAllowed
     @GetMapping({"/ledgers/{name}/checkpoint", "/ledgers/{name}/tile/**"})
     ResponseEntity<byte[]> file(@PathVariable String name, HttpServletRequest request) {
         Ledger ledger = requireLedger(name);
@@ -61,6 +64,7 @@ class SideLedgerController {
     }
 
     /** Returns the ledger's verifier keys in C2SP signed-note format, one per line. */
+    @AnonymousAllowed
     @GetMapping("/ledgers/{name}/log.vkey")
     ResponseEntity<String> keys(@PathVariable String name) {
         requireLedger(name);
@@ -70,6 +74,7 @@ class SideLedgerController {
     }
 
     /** Returns the proof of a record up to the main ledger's checkpoint. */
+    @AnonymousAllowed
     @GetMapping("/ledgers/{name}/receipts/{index}")
     ResponseEntity<?> receipt(@PathVariable String name, @PathVariable long index, Locale locale) {
         if (index < 0 || index >= requireLedger(name).head().size()) {
@@ -92,6 +97,7 @@ class SideLedgerController {
     }
 
     @Operation(summary = "Lists the side ledgers")
+    @RolesAllowed({"ADMINISTRATOR", "AUDITOR"})
     @GetMapping("/api/ledgers")
     List<LedgerSummary> list() {
         CurrentUser.actor().requireRole("role-required", Actor.Role.ADMINISTRATOR, Actor.Role.AUDITOR);
@@ -111,6 +117,7 @@ class SideLedgerController {
 
     /** Adds a side ledger. For administrators only. */
     @Operation(summary = "Adds a side ledger; for administrators")
+    @RolesAllowed("ADMINISTRATOR")
     @PutMapping("/api/ledgers/{name}")
     ResponseEntity<Void> add(@PathVariable String name) {
         engine.ledgers().add(CurrentUser.actor(), name);

@@ -1,5 +1,6 @@
 package org.chancery.console.api;
 
+import com.vaadin.flow.server.auth.AnonymousAllowed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the browser verifier, the keys it may trust, and the templates of case proof pages. */
 @RestController
+@AnonymousAllowed
 class VerifierResourceController {
 
     private static final MediaType SCRIPT = new MediaType("text", "javascript", StandardCharsets.UTF_8);

@@ -1,5 +1,7 @@
 package org.chancery.console.cases;
 
+import jakarta.annotation.security.PermitAll;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.chancery.audit.CaseProofPage;
 import org.chancery.console.account.CurrentUser;
@@ -18,6 +20,7 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
 /** Serves downloads of a step's receipt, a case's certificates and a self-verifying page for the whole case. */
 @RestController
+@PermitAll
 class ReceiptDownloadController {
 
     private static final MediaType TEXT = new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8);

@@ -1,5 +1,7 @@
 package org.chancery.console.documentation;
 
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.annotation.security.PermitAll;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.concurrent.Semaphore;
@@ -24,6 +26,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the documentation of a {@link ModelRevisionRef} to users who may read its files. */
 @RestController
+@PermitAll
 class DocumentationController {
 
     private static final int WAIT_TIMEOUT_SECONDS = 30;
@@ -43,7 +46,7 @@ class DocumentationController {
 
     @GetMapping("/documentation/{named}.{format:html|pdf}")
     ResponseEntity<byte[]> documentation(
-            @PathVariable String named, @PathVariable String format, @RequestParam(defaultValue = "zh") String language)
+            @PathVariable String named, @PathVariable String format, @RequestParam(defaultValue = "zh") String language, HttpServletResponse response)
             throws InterruptedException {
         Actor actor = CurrentUser.actor();
         DraftService drafts = engine.service(DraftService.class);
@@ -62,7 +65,7 @@ class DocumentationController {
         try {
             ServiceManual manual =
                     new ServiceManual(service, ref, files, ManualMessages.of(texts, locale, service, files));
-            return format.equals("pdf") ? pdf(manual, fileName(service, ref)) : html(manual);
+            return format.equals("pdf") ? pdf(manual, fileName(service, ref)) : html(manual, response);
         } catch (DocumentationException e) {
             return errorResponse(e, locale);
         } finally {
@@ -88,14 +91,9 @@ class DocumentationController {
     }
 
     /** The text is escaped; as a second defence, the content security policy blocks all scripts and requests. */
-    private static ResponseEntity<byte[]> html(ServiceManual manual) {
-        return ResponseEntity.ok()
-                .contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8))
-                .header(
-                        "Content-Security-Policy",
-                        "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none';"
-                                + " frame-ancestors 'none'")
-                .body(manual.toHtml().getBytes(StandardCharsets.UTF_8));
+    private static ResponseEntity<byte[]> html(ServiceManual manual, HttpServletResponse response) {
+ response.setHeader("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none';" + " frame-ancestors 'none'");
+ return ResponseEntity.ok().contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8)).body(manual.toHtml().getBytes(StandardCharsets.UTF_8));
     }
 
     private ResponseEntity<byte[]> errorResponse(DocumentationException error, Locale locale) {

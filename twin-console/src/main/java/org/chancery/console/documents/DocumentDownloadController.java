@@ -1,5 +1,6 @@
 package org.chancery.console.documents;
 
+import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves a document's content. It is untrusted, so it is served only as its detected type, with scripts disabled. */
 @RestController
+@PermitAll
 class DocumentDownloadController {
 
     /** Types that browsers display inline; all others are downloaded. */

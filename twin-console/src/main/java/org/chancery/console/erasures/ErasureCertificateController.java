@@ -1,5 +1,6 @@
 package org.chancery.console.erasures;
 
+import jakarta.annotation.security.PermitAll;
 import java.util.function.BiFunction;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.DownloadResponses;
@@ -14,6 +15,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves erasure certificates as verifiable files. */
 @RestController
+@PermitAll
 public class ErasureCertificateController {
 
     private final Engine engine;

@@ -1,5 +1,6 @@
 package org.chancery.console.inbox;
 
+import org.chancery.console.shell.BackgroundTask;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.Tag;
@@ -30,7 +31,6 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 import org.chancery.engine.BulkTaskOperation;
 import org.chancery.engine.BulkTaskOperation.Action;
-import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.InboxService;
 import org.chancery.engine.InboxService.FilterOptions;
@@ -192,11 +192,10 @@ class BulkActionDialog extends HtmlContainer {
                         () -> stopped.set(true));
     }
 
-    /** Runs the work on a new thread, which has exclusive use of the operation. It stops when the dialog closes. */
+    /** Runs the work on another thread, which has exclusive use of the operation. It stops when the dialog closes. */
     private static void runInBackground(
             Supplier<Optional<EngineException>> work, Consumer<Optional<EngineException>> onEnd) {
-        Consumer<Optional<EngineException>> update = UI.getCurrent().accessLater(onEnd::accept, () -> {});
-        DaemonThreads.named("bulk").start(() -> update.accept(work.get()));
+        BackgroundTask.run("bulk", work, onEnd, error -> onEnd.accept(Optional.of(error)));
     }
 
     private Optional<EngineException> runSteps(Runnable step, BooleanSupplier more, Consumer<Integer> progress) {

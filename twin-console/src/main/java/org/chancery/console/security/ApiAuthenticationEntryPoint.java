@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Writes localised authentication errors for API clients as RFC 9457 problem details, with a {@code code} and with the
  * {@code message} field that Operaton clients read.
  */
-final class ApiAuthenticationEntryPoint implements AuthenticationEntryPoint {
+public final class ApiAuthenticationEntryPoint implements AuthenticationEntryPoint {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -87,5 +87,11 @@ final class ApiAuthenticationEntryPoint implements AuthenticationEntryPoint {
                         : MediaType.APPLICATION_JSON_VALUE);
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());
         response.getWriter().write(JSON.writeValueAsString(body));
+    }
+
+
+    /** Rejects a request with the text {@code api.CODE}. */
+    public static void reject(HttpServletRequest request, HttpServletResponse response, MessageBundles texts, int status, String code, Object... arguments) throws IOException {
+        writeProblem(request, response, status, code, texts.getTranslation("api." + code, request.getLocale(), arguments));
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import static org.chancery.console.security.ApiAuthenticationEntryPoint.reject;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -45,9 +46,9 @@ final class CrossSiteRequestFilter extends OncePerRequestFilter {
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         if (isCrossSite(request) && !isPublicRead(request)) {
-            reject(request, response, HttpServletResponse.SC_FORBIDDEN, "foreign");
+            reject(request, response, texts, HttpServletResponse.SC_FORBIDDEN, "foreign");
         } else if (!hasAllowedType(request)) {
-            reject(request, response, HttpServletResponse.SC_UNSUPPORTED_MEDIA_TYPE, "json-only");
+            reject(request, response, texts, HttpServletResponse.SC_UNSUPPORTED_MEDIA_TYPE, "json-only");
         } else {
             chain.doFilter(request, response);
         }
@@ -63,7 +64,7 @@ final class CrossSiteRequestFilter extends OncePerRequestFilter {
         return request.getRequestURI().substring(request.getContextPath().length());
     }
 
-    private static boolean isCrossSite(HttpServletRequest request) {
+    static boolean isCrossSite(HttpServletRequest request) {
         String site = request.getHeader("Sec-Fetch-Site");
         String origin = request.getHeader("Origin");
         return (site != null && !ALLOWED_FETCH_SITES.contains(site))
@@ -97,11 +98,5 @@ final class CrossSiteRequestFilter extends OncePerRequestFilter {
         } catch (InvalidMediaTypeException e) {
             return false;
         }
-    }
-
-    private void reject(HttpServletRequest request, HttpServletResponse response, int status, String code)
-            throws IOException {
-        String text = texts.getTranslation("api." + code, request.getLocale());
-        ApiAuthenticationEntryPoint.writeProblem(request, response, status, code, text);
     }
 }

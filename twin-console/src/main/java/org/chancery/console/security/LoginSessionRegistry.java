@@ -73,6 +73,8 @@ public final class LoginSessionRegistry {
 
     /** Registers the session for which a ticket was issued. */
     void register(LoginTicket ticket, String person, String network, HttpSession session) {
+        // otherwise, replaying one ticket would add entries without limit
+        localSessions.values().removeIf(local -> local.ticket().login().equals(ticket.login()) && isClosed(local.session()));
         localSessions.put(session.getId(), new LocalSession(ActiveLogin.of(ticket, person, network), ticket, session));
     }
 
@@ -124,11 +126,21 @@ public final class LoginSessionRegistry {
         });
     }
 
-    static void close(HttpSession session) {
+    public static void close(HttpSession session) {
         try {
             session.invalidate();
         } catch (IllegalStateException closedAlready) {
             // already invalidated by its last request or by the sweep
+        }
+    }
+
+
+    private static boolean isClosed(HttpSession session) {
+        try {
+            session.getCreationTime();
+            return false;
+        } catch (IllegalStateException closed) {
+            return true;
         }
     }
 }

@@ -208,13 +208,13 @@ public final class LoginTicketFilter extends OncePerRequestFilter implements Log
     private static Optional<String> ticketCookie(HttpServletRequest request) {
         return Optional.ofNullable(request.getCookies()).stream()
                 .flatMap(Arrays::stream)
-                .filter(cookie -> cookie.getName().equals(TICKET))
+                .filter(cookie -> cookie.getName().equals(HostCookieValve.cookieName(TICKET, request)))
                 .map(Cookie::getValue)
                 .findFirst();
     }
 
     private static ResponseCookie.ResponseCookieBuilder cookie(String name, String value, HttpServletRequest request) {
-        return ResponseCookie.from(name, value).path("/").sameSite("Lax").secure(request.isSecure());
+        return ResponseCookie.from(HostCookieValve.cookieName(name, request), value).path("/").sameSite("Lax").secure(request.isSecure());
     }
 
     private static void addCookie(HttpServletResponse response, ResponseCookie.ResponseCookieBuilder cookie) {

@@ -1,5 +1,7 @@
 package org.chancery.console.security;
 
+import java.util.concurrent.Semaphore;
+import static org.chancery.console.security.ApiAuthenticationEntryPoint.reject;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -40,6 +42,9 @@ public final class ReadConsistencyFilter extends OncePerRequestFilter {
     private final MessageBundles texts;
     private final Duration timeout;
 
+    /** Each waiting request holds one of the container's threads. Further requests do not wait. */
+    private final Semaphore waiters = new Semaphore(32);
+
     public ReadConsistencyFilter(ShardRegistry shards, MessageBundles texts) {
         this(() -> appliedIndexes(shards), texts, Duration.ofSeconds(10));
     }
@@ -76,7 +81,7 @@ public final class ReadConsistencyFilter extends OncePerRequestFilter {
             throws ServletException, IOException {
         Optional<Map<String, Long>> required = parseRequired(request);
         if (required.isEmpty()) {
-            reject(request, response, HttpServletResponse.SC_BAD_REQUEST, "after-unreadable");
+            reject(request, response, texts, HttpServletResponse.SC_BAD_REQUEST, "after-unreadable");
             return;
         }
         Map<String, Long> applied = await(required.get());
@@ -86,7 +91,7 @@ public final class ReadConsistencyFilter extends OncePerRequestFilter {
             chain.doFilter(request, response);
         } else {
             response.setHeader(HttpHeaders.RETRY_AFTER, "1");
-            reject(request, response, HttpServletResponse.SC_SERVICE_UNAVAILABLE, "not-current");
+            reject(request, response, texts, HttpServletResponse.SC_SERVICE_UNAVAILABLE, "not-current");
         }
     }
 
@@ -109,22 +114,21 @@ public final class ReadConsistencyFilter extends OncePerRequestFilter {
     private Map<String, Long> await(Map<String, Long> required) {
         long deadline = System.nanoTime() + timeout.toNanos();
         Map<String, Long> applied = appliedIndexes.get();
-        while (!covers(applied, required)
-                && System.nanoTime() < deadline
-                && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            applied = appliedIndexes.get();
-        }
-        return applied;
+        if (covers(applied, required) || !waiters.tryAcquire()) {
+ return applied;
+ }
+ try {
+ while (!covers(applied, required) && System.nanoTime() < deadline && !Thread.currentThread().isInterrupted()) {
+ LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+ applied = appliedIndexes.get();
+ }
+ return applied;
+ } finally {
+ waiters.release();
+ }
     }
 
     private static boolean covers(Map<String, Long> applied, Map<String, Long> required) {
         return required.entrySet().stream().allMatch(one -> applied.getOrDefault(one.getKey(), -1L) >= one.getValue());
-    }
-
-    private void reject(HttpServletRequest request, HttpServletResponse response, int status, String code)
-            throws IOException {
-        ApiAuthenticationEntryPoint.writeProblem(
-                request, response, status, code, texts.getTranslation("api." + code, request.getLocale()));
     }
 }

@@ -58,12 +58,6 @@ public class SecurityConfiguration {
             "/api/receipts/*",
             "/api/receipts/*/later");
 
-    /** Allows no external sources. Vaadin bootstraps its client with inline code. */
-    private static final String CONTENT_SECURITY_POLICY =
-            "default-src 'self'; script-src 'self' 'unsafe-inline' 'unsafe-eval';"
-                    + " style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self' data:; connect-src 'self';"
-                    + " object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
-
     /** Maximum wait after a failover for the new node to catch up with what the user has seen. */
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
@@ -175,6 +169,7 @@ public class SecurityConfiguration {
     @Order(3)
     SecurityFilterChain consoleFilterChain(
             HttpSecurity http,
+            MessageBundles texts,
             LoginProperties settings,
             LoginTicketService tickets,
             LoginSessionRegistry sessionRegistry,
@@ -196,6 +191,7 @@ public class SecurityConfiguration {
         http.authenticationManager(secondStep.guard(new ProviderManager(passwords)))
                 .addFilterBefore(secondStep, CsrfFilter.class);
         provider.ifPresent(door -> http.addFilterBefore(door, CsrfFilter.class));
+        http.addFilterAfter(new ConsoleOriginFilter(texts), HeaderWriterFilter.class);
         return http.addFilterBefore(ticketFilter, AnonymousAuthenticationFilter.class)
                 .addFilterBefore(new PasskeyLoginFilter(passkeys, ticketFilter, auditBuffer), CsrfFilter.class)
                 .authorizeHttpRequests(
@@ -218,7 +214,6 @@ public class SecurityConfiguration {
                 .headers(headers -> headers.cacheControl(HeadersConfigurer.CacheControlConfig::disable)
                         .addHeaderWriter(new StaticHeadersWriter("Cache-Control", "no-store")))
                 .headers(headers -> headers.referrerPolicy(policy -> policy.policy(ReferrerPolicy.SAME_ORIGIN))
-                        .contentSecurityPolicy(content -> content.policyDirectives(CONTENT_SECURITY_POLICY))
                         .frameOptions(HeadersConfigurer.FrameOptionsConfig::deny)
                         .permissionsPolicyHeader(policy -> policy.policy("camera=(), microphone=(), geolocation=()")))
                 .build();

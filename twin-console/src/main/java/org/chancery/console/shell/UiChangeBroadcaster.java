@@ -1,5 +1,6 @@
 package org.chancery.console.shell;
 
+import java.util.concurrent.RejectedExecutionException;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.UIDetachedException;
@@ -13,8 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -57,14 +56,7 @@ public final class UiChangeBroadcaster implements AutoCloseable, ApplicationList
             1, DaemonThreads.named("console-live").factory(), new DiscardPolicy());
 
     /** Uses platform threads, because SQLite would pin the few carrier threads of virtual threads. */
-    private final ExecutorService readers = new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            1,
-            TimeUnit.MINUTES,
-            new SynchronousQueue<>(),
-            DaemonThreads.named("console-reader").factory(),
-            new DiscardPolicy());
+    private final ExecutorService readers = DaemonThreads.boundedPool("console-reader", 16, 1_000);
 
     private Map<ShardRegistry.Shard, Optional<ShardStatus>> lastStatus;
 
@@ -120,7 +112,11 @@ public final class UiChangeBroadcaster implements AutoCloseable, ApplicationList
      * @param work runs on a thread with no UI or security context
      */
     public <T> void runAsync(UI ui, Supplier<T> work, Consumer<T> onSuccess, Consumer<RuntimeException> onError) {
-        readers.execute(() -> access(ui, runAndCapture(work, onSuccess, onError)));
+        try {
+readers.execute(() -> access(ui, runAndCapture(work, onSuccess, onError)));
+} catch (RejectedExecutionException fullOrStopped) {
+access(ui, () -> onError.accept(BackgroundTask.busy()));
+}
     }
 
     private static <T> Runnable runAndCapture(

@@ -1,5 +1,6 @@
 package org.chancery.console.workbench;
 
+import jakarta.annotation.security.PermitAll;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -24,6 +25,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Exports all files of a version or draft revision, byte for byte, as a reproducible ZIP archive. */
 @RestController
+@PermitAll
 class ModelExportController {
 
     private static final LocalDateTime FIXED_TIMESTAMP = LocalDateTime.of(2000, 1, 1, 0, 0);

@@ -1,5 +1,6 @@
 package org.chancery.console.api;
 
+import org.chancery.http.RequestRateLimiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.setup.MockMvcBuilders.webAppContextSetup;
@@ -73,7 +74,7 @@ class AnonymousRateLimitInterceptorTest {
                         context.getBean(MessageBundles.class),
                         new DisplayNameResolver(new InMemoryAccountStore(), person -> false),
                         new DateTimeFormats(ZoneOffset.UTC)));
-        context.registerBean(AnonymousRateLimiter.class, () -> new AnonymousRateLimiter(3, 6, clock));
+        context.registerBean(RequestRateLimiter.class, () -> new RequestRateLimiter(3, 6, clock));
         new AnnotatedBeanDefinitionReader(context)
                 .register(
                         Web.class,

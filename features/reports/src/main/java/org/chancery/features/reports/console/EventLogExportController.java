@@ -1,5 +1,6 @@
 package org.chancery.features.reports.console;
 
+import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Streams the cases of {@link ProcessMiningView} as an event log. */
 @RestController
+@PermitAll
 record EventLogExportController(Engine engine, ModelTextCache texts, DateTimeFormats time, Clock clock) {
 
     /** @param language the language of activity names */

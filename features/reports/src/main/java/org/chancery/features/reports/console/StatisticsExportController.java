@@ -1,5 +1,6 @@
 package org.chancery.features.reports.console;
 
+import jakarta.annotation.security.PermitAll;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import org.springframework.web.bind.annotation.RestController;
  * in seconds, and times are in the office's zone, with the offset.
  */
 @RestController
+@PermitAll
 class StatisticsExportController {
 
     private static final MediaType CSV = MediaType.parseMediaType("text/csv;charset=UTF-8;header=present");

@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.dashboard;
 
+import jakarta.annotation.security.PermitAll;
 import com.vaadin.flow.component.Component;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,6 +21,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Provides a case's {@link CaseArtifact}s as a panel and as downloads. */
 @RestController
+@PermitAll
 public class CaseEvidenceController {
 
     private final ObjectProvider<DigitalTwin> twins;

@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.dashboard;
 
+import jakarta.annotation.security.PermitAll;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves city view data that is too large to send through Vaadin, using the browser session. Not a public API. */
 @RestController
+@PermitAll
 class CityFeedController {
 
     private final CityMapSnapshotCache snapshots;

@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.dashboard;
 
+import jakarta.annotation.security.PermitAll;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.util.Locale;
@@ -26,6 +27,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the map layers as GeoJSON (RFC 7946) for external maps, with the same permissions as the city view. */
 @RestController
+@PermitAll
 class MapLayerController {
 
     private static final String ALERTS = "alerts";

@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.households;
 
+import jakarta.annotation.security.PermitAll;
 import org.chancery.console.erasures.ErasureCertificateController;
 import org.chancery.engine.Engine;
 import org.chancery.features.city.api.HouseholdService;
@@ -10,6 +11,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the certificates of households' erasures. */
 @RestController
+@PermitAll
 record HouseholdCertificateController(Engine engine) {
 
     @GetMapping("/receipts/erasures/households/{id}")

@@ -1,5 +1,7 @@
 package org.chancery.features.city.console.ngsi;
 
+import jakarta.annotation.security.PermitAll;
+import com.vaadin.flow.server.auth.AnonymousAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +24,7 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
 /** Serves the city twin over NGSI-LD. */
 @RestController
+@PermitAll
 class NgsiController {
 
     private final ObjectProvider<DigitalTwin> twin;
@@ -31,6 +34,7 @@ class NgsiController {
     }
 
     /** Public, because JSON-LD processors fetch contexts without credentials. */
+    @AnonymousAllowed
     @GetMapping(NgsiService.ROOT + "/jsonldContexts/{name:core|city}")
     ResponseEntity<byte[]> context(@PathVariable String name) {
         Map<String, String> type = Map.of(HttpHeaders.CONTENT_TYPE, "application/ld+json");

@@ -1,5 +1,6 @@
 package org.chancery.features.city.console.ngsi;
 
+import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the city graph read-only over the SPARQL 1.1 Protocol. */
 @RestController
+@PermitAll
 class SparqlController {
 
     private final ObjectProvider<DigitalTwin> twin;

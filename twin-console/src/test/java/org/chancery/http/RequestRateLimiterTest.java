@@ -1,4 +1,4 @@
-package org.chancery.console.api;
+package org.chancery.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,14 +9,14 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 
-class AnonymousRateLimiterTest {
+class RequestRateLimiterTest {
 
     private Instant now = Instant.parse("2026-11-23T01:00:00Z");
     private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
 
     @Test
     void leastRecentClientIsEvictedFirst() {
-        AnonymousRateLimiter limiter = new AnonymousRateLimiter(1, 1, clock, 2);
+        RequestRateLimiter limiter = new RequestRateLimiter(1, 1, clock, 2);
         assertThat(limiter.tryAcquire("a")).isEmpty();
         assertThat(limiter.tryAcquire("b")).isEmpty();
         assertThat(limiter.tryAcquire("a")).isPresent();
@@ -28,7 +28,7 @@ class AnonymousRateLimiterTest {
 
     @Test
     void clockSetBackBlocksNoClient() {
-        AnonymousRateLimiter limiter = new AnonymousRateLimiter(2, 60, clock);
+        RequestRateLimiter limiter = new RequestRateLimiter(2, 60, clock);
         assertThat(limiter.tryAcquire("a")).isEmpty();
         assertThat(limiter.tryAcquire("a")).isEmpty();
         now = now.minus(Duration.ofDays(1));
@@ -39,7 +39,7 @@ class AnonymousRateLimiterTest {
 
     @Test
     void overALongTimeItIsTheSteadyRate() {
-        AnonymousRateLimiter limiter = new AnonymousRateLimiter(5, 30, clock);
+        RequestRateLimiter limiter = new RequestRateLimiter(5, 30, clock);
         int passed = 0;
         for (int i = 0; i < 600; i++) {
             passed += limiter.tryAcquire("192.0.2.1").isEmpty() ? 1 : 0;

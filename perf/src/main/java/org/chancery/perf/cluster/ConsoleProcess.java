@@ -1,4 +1,4 @@
-package org.chancery.perf.inbox;
+package org.chancery.perf.cluster;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,13 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.perf.ChildProcesses;
-import org.chancery.perf.cluster.ApplicationNodeLauncher;
 import org.chancery.perf.faults.MultiProcessCluster;
 
 /** Runs the application in a separate process. Its output goes to a file next to the data directory. */
-final class ConsoleProcess implements AutoCloseable {
+public final class ConsoleProcess implements AutoCloseable {
 
-    static final int HEAP_MEGABYTES = 2_048;
+    
 
     /** Long, because a new schema version builds its indexes first. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(20);
@@ -29,26 +28,31 @@ final class ConsoleProcess implements AutoCloseable {
     private final Path output;
     private final Process process;
 
-    /** @param jvmOptions the JVM options */
-    ConsoleProcess(Path jar, Path data, List<String> jvmOptions) throws IOException {
+    
+    public ConsoleProcess(Path jar, Path data, String origin, int heapMegabytes, List<String> jvmOptions) throws IOException {
         output = data.resolveSibling("application.output");
         List<String> options = new ArrayList<>(jvmOptions);
-        options.add("-Xmx" + HEAP_MEGABYTES + "m");
-        List<String> command = ApplicationNodeLauncher.command(jar, options, port, data, InboxDataset.ORIGIN);
+        options.add("-Xmx" + heapMegabytes + "m");
+        List<String> command = ApplicationNodeLauncher.command(jar, options, port, data, origin);
         process = ChildProcesses.start(new ProcessBuilder(command), output);
     }
 
-    String baseUrl() {
+    public String baseUrl() {
         return "http://127.0.0.1:" + port;
     }
 
+public boolean isAlive() {
+return process.isAlive();
+}
+
+
     /** Waits until the readiness probe succeeds. */
-    void awaitReady() throws IOException, InterruptedException {
+    public void awaitReady() throws IOException, InterruptedException {
         ApplicationNodeLauncher.awaitReady(process, output, port, STARTUP_TIMEOUT);
     }
 
     /** Returns the heap in use after a full collection. */
-    long heapMegabytes() throws IOException, InterruptedException {
+    public long heapMegabytes() throws IOException, InterruptedException {
         jcmd("GC.run");
         return USED.matcher(jcmd("GC.heap_info").split("Metaspace")[0])
                         .results()
@@ -58,13 +62,13 @@ final class ConsoleProcess implements AutoCloseable {
     }
 
     /** Returns the peak resident set size; available only on Linux. */
-    Optional<Long> peakResidentMegabytes() throws IOException {
+    public Optional<Long> peakResidentMegabytes() throws IOException {
         Path status = Path.of("/proc", String.valueOf(process.pid()), "status");
         Matcher peak = RESIDENT.matcher(Files.exists(status) ? Files.readString(status) : "");
         return peak.find() ? Optional.of(Long.parseLong(peak.group(1)) >> 10) : Optional.empty();
     }
 
-    Duration cpuTime() {
+    public Duration cpuTime() {
         return process.info().totalCpuDuration().orElse(Duration.ZERO);
     }
 

@@ -1,0 +1,55 @@
+package org.chancery.http;
+
+import org.springframework.http.InvalidMediaTypeException;
+import org.springframework.http.MediaType;
+import org.springframework.web.filter.OncePerRequestFilter;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.FilterChain;
+import org.chancery.console.shell.MessageBundles;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Objects;
+import static org.chancery.console.security.ApiAuthenticationEntryPoint.reject;
+
+import org.apache.tomcat.util.http.InvalidParameterException;
+
+/**
+ * Guards what the container parses before authentication, whenever a filter asks for a parameter. Forms have the
+ * container's size limit. Multipart bodies would be written to disk, so only the engine's servlet, which parses them
+ * itself, may receive one.
+ */
+final class RequestSyntaxFilter extends OncePerRequestFilter {
+
+    private final MessageBundles texts;
+
+    RequestSyntaxFilter(MessageBundles texts) {
+        this.texts = texts;
+    }
+
+    @Override
+    protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws ServletException, IOException {
+        String type = Objects.toString(request.getContentType(), "").strip().toLowerCase(Locale.ROOT);
+        if (!isConcrete(type) || type.startsWith("multipart/") && !request.getServletPath().equals("/engine-rest")) {
+            reject(request, response, texts, 415, "json-only");
+            return;
+        }
+        try {
+            chain.doFilter(request, response);
+        } catch (InvalidParameterException e) {
+            reject(request, response, texts, e.getErrorCode(), "malformed");
+        }
+    }
+
+
+/** Libraries fail on a wildcard or an unknown character set. */
+private static boolean isConcrete(String type) {
+try {
+return type.isEmpty() || MediaType.parseMediaType(type).isConcrete();
+} catch (InvalidMediaTypeException e) {
+return false;
+}
+}
+}

@@ -1,0 +1,2 @@
+/** Bounds the connections, threads and memory that HTTP clients can use. */
+package org.chancery.http;
