@@ -114,8 +114,11 @@ public final class AccountBootstrap implements AutoCloseable {
     private void applyInvitation(Path file) {
         String[] fields = DataFiles.readText(file).orElseThrow().strip().split(" ");
         Invitation invitation = new Invitation(fields[1], Instant.parse(fields[2]));
-try { if (invitation.expiresAt().isAfter(Instant.now())) { accounts.bootstrapAdministrator(fields[0], invitation);
-LOG.info("An administrator was invited by this node's operator"); }
+        try {
+            if (invitation.expiresAt().isAfter(Instant.now())) {
+                accounts.bootstrapAdministrator(fields[0], invitation);
+                LOG.info("An administrator was invited by this node's operator");
+            }
         } catch (EngineException.NotPermitted | EngineException.InvalidInput refused) {
             LOG.warn("The operator's invitation was refused ({}), so its link will not work", refused.code());
         }

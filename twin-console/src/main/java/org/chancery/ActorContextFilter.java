@@ -1,16 +1,16 @@
 package org.chancery;
 
-import java.util.Collections;
-import jakarta.servlet.http.HttpServletRequest;
-import org.chancery.http.ForwardedActorFilter;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.http.ForwardedActorFilter;
 
 /** Wraps the engine's REST filter, so that each request runs as its authenticated user. */
 record ActorContextFilter(Filter delegate) implements Filter {
@@ -19,10 +19,12 @@ record ActorContextFilter(Filter delegate) implements Filter {
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         // Spring's firewall rejects a header when it is read. Inside the engine, that would count as a server error.
-HttpServletRequest http = (HttpServletRequest) request;
-Collections.list(http.getHeaderNames()).forEach(name -> Collections.list(http.getHeaders(name)));
-try {
-ActorContext.runAs(ForwardedActorFilter.findActor(request).orElseThrow(), () -> invokeDelegate(request, response, chain));
+        HttpServletRequest http = (HttpServletRequest) request;
+        Collections.list(http.getHeaderNames()).forEach(name -> Collections.list(http.getHeaders(name)));
+        try {
+            ActorContext.runAs(
+                    ForwardedActorFilter.findActor(request).orElseThrow(),
+                    () -> invokeDelegate(request, response, chain));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } catch (UncheckedServletException e) {

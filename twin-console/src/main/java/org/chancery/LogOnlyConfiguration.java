@@ -1,6 +1,5 @@
 package org.chancery;
 
-import org.chancery.http.HttpLimitConfiguration;
 import com.vaadin.flow.spring.SpringBootAutoConfiguration;
 import com.vaadin.flow.spring.SpringSecurityAutoConfiguration;
 import com.vaadin.flow.spring.VaadinScopesConfig;
@@ -15,6 +14,7 @@ import org.chancery.console.security.ActuatorSecurityConfiguration;
 import org.chancery.console.security.OperatorToken;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.node.LogOnlyNode;
+import org.chancery.http.HttpLimitConfiguration;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.raft.cluster.ClusterSetup;

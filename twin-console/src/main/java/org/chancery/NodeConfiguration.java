@@ -1,10 +1,5 @@
 package org.chancery;
 
-import java.util.Objects;
-import org.chancery.http.ForwardedActorFilter;
-import org.springframework.security.web.SecurityFilterChain;
-import org.springframework.core.annotation.Order;
-import org.springframework.security.web.DefaultSecurityFilterChain;
 import com.vaadin.flow.component.html.H2;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
@@ -18,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.console.security.ReadConsistencyFilter;
@@ -31,6 +27,7 @@ import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.StartupException;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.node.ShardedEngine;
+import org.chancery.http.ForwardedActorFilter;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.FileErrorMessages;
 import org.chancery.ledger.Ledger;
@@ -59,8 +56,11 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.security.web.DefaultSecurityFilterChain;
+import org.springframework.security.web.SecurityFilterChain;
 
 /** Configures the node's data directory, ledger voters and engine. They are closed in reverse order. */
 @Configuration(proxyBeanMethods = false)
@@ -299,7 +299,7 @@ class NodeConfiguration {
     @Bean
     @Conditional(ClusterCondition.class)
     FilterRegistrationBean<Filter> engineRestRelay(
-FilterRegistrationBean<ForwardedActorFilter> actors,
+            FilterRegistrationBean<ForwardedActorFilter> actors,
             Engine engine,
             ShardRegistry shards,
             Environment environment,
@@ -309,7 +309,8 @@ FilterRegistrationBean<ForwardedActorFilter> actors,
                 server.getSsl(),
                 certificates,
                 () -> environment.getProperty("server.address", "127.0.0.1") + ":"
-                        + environment.getRequiredProperty("local.server.port") + Objects.toString(server.getServlet().getContextPath(), ""));
+                        + environment.getRequiredProperty("local.server.port")
+                        + Objects.toString(server.getServlet().getContextPath(), ""));
         RestForwardingFilter.registerService(engine, localClient, actors.getFilter());
         FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>(new RestForwardingFilter(shards));
         filter.addUrlPatterns(ENGINE_REST);
@@ -332,7 +333,6 @@ FilterRegistrationBean<ForwardedActorFilter> actors,
     SecurityFilterChain forwardedFilterChain() {
         return new DefaultSecurityFilterChain(ForwardedActorFilter::isForwarded);
     }
-
 
     /** Matches if the data directory belongs to a cluster node. */
     static final class ClusterCondition implements Condition {

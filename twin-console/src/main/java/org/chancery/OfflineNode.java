@@ -1,8 +1,8 @@
 package org.chancery;
 
-import java.time.LocalDate;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.springframework.boot.WebApplicationType;
@@ -30,9 +30,10 @@ public final class OfflineNode implements AutoCloseable {
         return context.getBean(ChanceryProperties.class);
     }
 
-/** Returns all settings, including those outside {@link ChanceryProperties}. */
-public Environment environment() { return context.getEnvironment(); }
-
+    /** Returns all settings, including those outside {@link ChanceryProperties}. */
+    public Environment environment() {
+        return context.getEnvironment();
+    }
 
     public LedgerNodeConfig ledgerConfig() {
         return NodeConfiguration.ledgerNodeConfig(properties().data(), properties());
@@ -54,9 +55,10 @@ public Environment environment() { return context.getEnvironment(); }
         return LogOnlyConfiguration.appliesTo(properties());
     }
 
-/** Returns the last day for which deadlines can be computed. */
-public static LocalDate lastCalendarDay(ChanceryProperties properties) { return NodeConfiguration.calendar(properties).lastDay(); }
-
+    /** Returns the last day for which deadlines can be computed. */
+    public static LocalDate lastCalendarDay(ChanceryProperties properties) {
+        return NodeConfiguration.calendar(properties).lastDay();
+    }
 
     /** Starts the node's voters. The caller closes the result. */
     public LedgerNode startLedger(DataDirectory directory) {

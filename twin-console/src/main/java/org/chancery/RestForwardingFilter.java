@@ -1,10 +1,5 @@
 package org.chancery;
 
-import org.chancery.engine.Actor;
-import java.net.URI;
-import org.chancery.http.ForwardedActorFilter;
-import java.util.regex.Pattern;
-import java.net.URISyntaxException;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -13,6 +8,8 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -21,8 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.chancery.console.security.ReadConsistencyFilter;
+import org.chancery.engine.Actor;
 import org.chancery.engine.AtMostOnceService;
 import org.chancery.engine.Command;
 import org.chancery.engine.Engine;
@@ -33,6 +32,7 @@ import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.identity.RequestTraceContext;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.rest.BufferedBodyRequest;
+import org.chancery.http.ForwardedActorFilter;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -45,17 +45,17 @@ import tools.jackson.databind.json.JsonMapper;
 final class RestForwardingFilter implements Filter {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    
+
     /** Paths that a parser could resolve to a place outside the engine's servlet. */
     private static final Pattern AMBIGUOUS_PATH = Pattern.compile("\\.\\.|//|[;\\\\]");
 
     /** Headers that describe the content and the expected response. */
     private static final List<String> REQUEST_HEADERS = List.of(
-            
             "Content-Type",
             "Accept",
             "Accept-Language",
-            "Idempotency-Key", TraceFilter.PARENT,
+            "Idempotency-Key",
+            TraceFilter.PARENT,
             ReadConsistencyFilter.AFTER_HEADER);
 
     private static final List<String> RESPONSE_HEADERS =
@@ -73,14 +73,17 @@ final class RestForwardingFilter implements Filter {
 
     /** @param site the scheme, host, port and context path that the caller used */
     public record ForwardedRequest(
-            String method, String site, String address,  Map<String, String> headers, byte[] body) {}
+            String method, String site, String address, Map<String, String> headers, byte[] body) {}
 
     public record ForwardedResponse(int status, Map<String, String> headers, byte[] body) {}
 
-    private record LocalRestWriter(Engine shard, LocalConsoleClient localClient, ForwardedActorFilter actors) implements RestWriteService {
+    private record LocalRestWriter(Engine shard, LocalConsoleClient localClient, ForwardedActorFilter actors)
+            implements RestWriteService {
         @Override
         public Optional<ForwardedResponse> write(Actor actor, ForwardedRequest request) {
-            return isWritable() ? Optional.of(actors.withTicket(actor, ticket -> execute(localClient, request, ticket))) : Optional.empty();
+            return isWritable()
+                    ? Optional.of(actors.withTicket(actor, ticket -> execute(localClient, request, ticket)))
+                    : Optional.empty();
         }
 
         @Override
@@ -113,9 +116,8 @@ final class RestForwardingFilter implements Filter {
         HttpServletRequest request = (HttpServletRequest) incoming;
         String path = Objects.toString(request.getPathInfo(), "");
         String shard = EngineRestEndpoint.shardForPath(path);
-        boolean local = request.getMethod().equals("GET")
-                || EngineRestEndpoint.isForwardedToLeader(request.getMethod(), path)
-                ;
+        boolean local =
+                request.getMethod().equals("GET") || EngineRestEndpoint.isForwardedToLeader(request.getMethod(), path);
         Optional<RestWriteService> service = local ? Optional.empty() : findService(shard);
         if (service.filter(RestWriteService::shouldForward).isEmpty()) {
             chain.doFilter(incoming, outgoing); // the engine handles it, or reports why it cannot write
@@ -154,12 +156,11 @@ final class RestForwardingFilter implements Filter {
                 .ifPresent(trace -> headers.put(TraceFilter.PARENT, TraceFilter.formatHeader(trace)));
         String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
         String path = request.getRequestURI().substring(request.getContextPath().length());
-StringBuffer url = request.getRequestURL();
+        StringBuffer url = request.getRequestURL();
         return new ForwardedRequest(
                 request.getMethod(),
                 url.substring(0, url.length() - path.length()),
                 path + query,
-                
                 headers,
                 request.getInputStream().readAllBytes()); // bounded by RequestBodyFilter
     }
@@ -173,30 +174,41 @@ StringBuffer url = request.getRequestURL();
                         "The leader did not respond. It is not known whether the call took effect: check before you"
                                 + " repeat it, or repeat it with the same Idempotency-Key. (" + reason + ")");
         return error(504, body);
-}
+    }
 
-private static ForwardedResponse error(int status, Map<String, Object> body) {
-return new ForwardedResponse(status, Map.of("Content-Type", "application/json"), JSON.writeValueAsBytes(body));
+    private static ForwardedResponse error(int status, Map<String, Object> body) {
+        return new ForwardedResponse(status, Map.of("Content-Type", "application/json"), JSON.writeValueAsBytes(body));
     }
 
     private static boolean isEngineAddress(String address) {
- try {
- return address.startsWith("/engine-rest/") && !AMBIGUOUS_PATH.matcher(new URI(address).getPath()).find();
- } catch (URISyntaxException e) {
- return false;
- }
- }
+        try {
+            return address.startsWith("/engine-rest/")
+                    && !AMBIGUOUS_PATH.matcher(new URI(address).getPath()).find();
+        } catch (URISyntaxException e) {
+            return false;
+        }
+    }
 
     /** Executes a forwarded request on the leader. The sender chooses neither the host, the servlet nor other headers. */
     private static ForwardedResponse execute(LocalConsoleClient localClient, ForwardedRequest call, String ticket) {
- if (!isEngineAddress(call.address())) {
- return error(400, Map.of("type", "Refused", "reason", "rest.address", "message", "The address is not a plain path below /engine-rest. Nothing was changed."));
- }
+        if (!isEngineAddress(call.address())) {
+            return error(
+                    400,
+                    Map.of(
+                            "type",
+                            "Refused",
+                            "reason",
+                            "rest.address",
+                            "message",
+                            "The address is not a plain path below /engine-rest. Nothing was changed."));
+        }
         HttpRequest.Builder request = HttpRequest.newBuilder(localClient.resolve(call.address()))
                 .timeout(TIMEOUT)
                 .header(ForwardedActorFilter.HEADER, ticket)
                 .method(call.method(), HttpRequest.BodyPublishers.ofByteArray(call.body()));
-        REQUEST_HEADERS.stream().filter(call.headers()::containsKey).forEach(name -> request.header(name, call.headers().get(name)));
+        REQUEST_HEADERS.stream()
+                .filter(call.headers()::containsKey)
+                .forEach(name -> request.header(name, call.headers().get(name)));
         try {
             HttpResponse<byte[]> response =
                     localClient.client().send(request.build(), HttpResponse.BodyHandlers.ofByteArray());

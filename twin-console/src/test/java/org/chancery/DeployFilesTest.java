@@ -87,11 +87,12 @@ class DeployFilesTest {
         assertThat(output).doesNotContain("chancery.service:");
     }
 
-
     @Test
     void startScriptsMakeTheJvmExitWhenItRunsOutOfMemory() {
         for (String script : List.of("chancery", "chancery.cmd")) {
-            assertThat(Path.of("../distribution/src/main/bin", script)).content().contains("-XX:+ExitOnOutOfMemoryError");
+            assertThat(Path.of("../distribution/src/main/bin", script))
+                    .content()
+                    .contains("-XX:+ExitOnOutOfMemoryError");
         }
     }
 }

@@ -1,8 +1,5 @@
 package org.chancery;
 
-import org.chancery.engine.Actor;
-import java.util.Set;
-import org.chancery.http.ForwardedActorFilter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +30,7 @@ import java.util.function.BiConsumer;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.chancery.console.FakeShardRegistry;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ShardRegistry;
@@ -39,6 +38,7 @@ import org.chancery.engine.cluster.LeaderForwarder;
 import org.chancery.engine.fixtures.FakeClusterMessaging;
 import org.chancery.engine.fixtures.ForwardingEngineFixture;
 import org.chancery.engine.identity.RequestTraceContext;
+import org.chancery.http.ForwardedActorFilter;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Ledger;
@@ -60,9 +60,9 @@ class RestForwardingFilterTest {
     private static final ShardRegistry STANDBY = FakeShardRegistry.only(engine(EngineAvailability.STANDBY, "voter-1"));
 
     private static final ForwardedActorFilter ACTORS = new ForwardedActorFilter();
- private static final Actor WORKER = new Actor("p-worker", "tax", Set.of(), Set.of("tax-worker"));
+    private static final Actor WORKER = new Actor("p-worker", "tax", Set.of(), Set.of("tax-worker"));
 
- private final List<String> parents = new ArrayList<>();
+    private final List<String> parents = new ArrayList<>();
     private final Map<String, List<String>> received = new HashMap<>();
     private HttpServer leader;
 
@@ -107,7 +107,6 @@ class RestForwardingFilterTest {
         assertForwards(LocalConsoleClient.of(null, null, this::address));
     }
 
-
     @Test
     void credentialsAreNotForwarded() throws Exception {
         MockHttpServletRequest request = authenticatedPost("/engine-rest/message");
@@ -116,22 +115,29 @@ class RestForwardingFilterTest {
         FakePeers members = new FakePeers();
         members.filter(STANDBY, LocalConsoleClient.of(null, null, this::address))
                 .doFilter(request, new MockHttpServletResponse(), new MockFilterChain());
-        assertThat(members.payloads).contains("/engine-rest/message", WORKER.personId()).doesNotContain("secret");
+        assertThat(members.payloads)
+                .contains("/engine-rest/message", WORKER.personId())
+                .doesNotContain("secret");
         assertThat(received).isNotEmpty().doesNotContainKeys("Authorization", "Cookie");
     }
 
     @Test
     void memberCannotMakeTheLeaderCallAnotherHostOrPath() throws Exception {
         RestForwardingFilter filter = new FakePeers().filter(STANDBY, LocalConsoleClient.of(null, null, this::address));
-        for (String target : List.of("@" + address() + "/engine-rest/message", "/api/shards", "/engine-rest/../login",
-                "/engine-rest/%2e%2E/login", "/engine-rest/..;/login", "//host/engine-rest/message", "/engine-rest/a b")) {
+        for (String target : List.of(
+                "@" + address() + "/engine-rest/message",
+                "/api/shards",
+                "/engine-rest/../login",
+                "/engine-rest/%2e%2E/login",
+                "/engine-rest/..;/login",
+                "//host/engine-rest/message",
+                "/engine-rest/a b")) {
             MockHttpServletResponse response = new MockHttpServletResponse();
             filter.doFilter(authenticatedPost(target), response, new MockFilterChain());
             assertThat(response.getStatus()).as(target).isEqualTo(400);
         }
         assertThat(received).isEmpty();
     }
-
 
     /** The certificate holds the public host name, not the address the node uses to call itself. */
     @Test
@@ -281,7 +287,6 @@ class RestForwardingFilterTest {
         return request;
     }
 
-
     private static ShardRegistry shardsWithLeader(AtomicReference<String> leader) {
         return FakeShardRegistry.only(engine(EngineAvailability.STANDBY, new FakeClusterMessaging("voter-2", Map.of()) {
             @Override
@@ -388,7 +393,8 @@ class RestForwardingFilterTest {
 
         private Engine connect(Engine shard, LocalConsoleClient client) {
             ClusterMessaging peer = new FakeClusterMessaging("peer", new HashMap<>());
-            RestForwardingFilter.registerService(ForwardingEngineFixture.create(peer, EngineAvailability.OPEN), client, ACTORS);
+            RestForwardingFilter.registerService(
+                    ForwardingEngineFixture.create(peer, EngineAvailability.OPEN), client, ACTORS);
             ClusterMessaging own = new FakeClusterMessaging("voter-2", new HashMap<>()) {
                 @Override
                 public Optional<String> leader() {
@@ -400,7 +406,7 @@ class RestForwardingFilterTest {
                     beforeSend.accept(member, topic);
                     if (!topic.equals(LeaderForwarder.PROBE_TOPIC)) {
                         called.add(member);
- payloads.append(new String(payload, UTF_8));
+                        payloads.append(new String(payload, UTF_8));
                     }
                     return peer.request("peer", topic, payload, timeout);
                 }

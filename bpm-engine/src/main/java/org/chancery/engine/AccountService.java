@@ -1,9 +1,9 @@
 package org.chancery.engine;
 
-import org.chancery.engine.Actor.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.Actor.Role;
 import org.chancery.engine.UserAccount.Access;
 import org.chancery.engine.UserAccount.ApiToken;
 import org.chancery.engine.UserAccount.ChangeRequest;

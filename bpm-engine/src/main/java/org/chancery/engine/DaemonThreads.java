@@ -1,12 +1,12 @@
 package org.chancery.engine;
 
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Creates named background threads and executors. The threads are daemons, so they never keep the JVM alive. They are
@@ -30,10 +30,10 @@ public final class DaemonThreads {
         return Executors.newSingleThreadScheduledExecutor(named(name).factory());
     }
 
-
     /** Creates a pool that rejects tasks when its queue is full. Idle threads end after a minute. */
     public static ExecutorService boundedPool(String name, int threads, int queueSize) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(threads, threads, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(queueSize), numbered(name));
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads, threads, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(queueSize), numbered(name));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

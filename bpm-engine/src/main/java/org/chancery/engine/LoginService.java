@@ -108,7 +108,7 @@ public interface LoginService {
 
     /** Returns whether any node has reported the sign-in with this session id. */
     @Permission(Permission.Check.NODE)
-boolean hasStarted(String login);
+    boolean hasStarted(String login);
 
     /** Returns whether any node has reported that the session ended. */
     @Permission(NODE)

@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.engine.Actor.Role;
@@ -182,25 +182,28 @@ class AccountServiceTest {
         assertRefused(
                 () -> create("foreign", new Access("tax", CLERK.roles(), Set.of("taxi"), "")), "user.invalid-groups");
         assertRefused(() -> accounts.addToken(find("linked").actor(), person, token(367)), "token.invalid-days");
-        }
+    }
 
-@Test void providerLinkNeedsApprovalAndEndsWithAReset() {
-String person = create("relinked", Access.CITIZEN);
-create("checker", CLERK);
-accounts.verifyIdentity(find("checker").actor(), "relinked", "12345");
-accounts.assign(ann, person, new Access("public", Access.CITIZEN.roles(), Set.of(), "subject-2"));
-assertThat(accounts.findByProviderSubject("subject-2")).isEmpty();
-approve(bob, "relinked");
-assertThat(accounts.findByProviderSubject("subject-2")).isPresent();
-accounts.reset(ann, person, "link");
-assertThat(accounts.findByProviderSubject("subject-2")).isEmpty();
-assertThat(find("relinked").profile().assurance()).isEqualTo(AssuranceLevel.LOW);
-}
+    @Test
+    void providerLinkNeedsApprovalAndEndsWithAReset() {
+        String person = create("relinked", Access.CITIZEN);
+        create("checker", CLERK);
+        accounts.verifyIdentity(find("checker").actor(), "relinked", "12345");
+        accounts.assign(ann, person, new Access("public", Access.CITIZEN.roles(), Set.of(), "subject-2"));
+        assertThat(accounts.findByProviderSubject("subject-2")).isEmpty();
+        approve(bob, "relinked");
+        assertThat(accounts.findByProviderSubject("subject-2")).isPresent();
+        accounts.reset(ann, person, "link");
+        assertThat(accounts.findByProviderSubject("subject-2")).isEmpty();
+        assertThat(find("relinked").profile().assurance()).isEqualTo(AssuranceLevel.LOW);
+    }
 
-@Test void userCannotFillTheLedgerWithChanges() {
-accounts.register("busy@example.org", "Busy", "hash");
-Actor busy = find("busy@example.org").actor();
-assertRefused(() -> IntStream.range(0, 100).forEach(i -> accounts.removeAuthenticator(busy)), "user.rate-limited");
+    @Test
+    void userCannotFillTheLedgerWithChanges() {
+        accounts.register("busy@example.org", "Busy", "hash");
+        Actor busy = find("busy@example.org").actor();
+        assertRefused(
+                () -> IntStream.range(0, 100).forEach(i -> accounts.removeAuthenticator(busy)), "user.rate-limited");
     }
 
     @Test

@@ -61,13 +61,13 @@ public final class ChanceryCommand {
         ChanceryCommand root = new ChanceryCommand(terminal);
         return new CommandLine(root)
                 .addSubcommand(new InitCommand(terminal))
-.addSubcommand(new RunCommand(terminal))
-.addSubcommand(new DoctorCommand(terminal))
+                .addSubcommand(new RunCommand(terminal))
+                .addSubcommand(new DoctorCommand(terminal))
                 .addSubcommand(new ClusterCommand(terminal))
                 .addSubcommand(new JoinCommand(terminal))
                 .addSubcommand(new UserCommand(terminal))
                 .addSubcommand(new RecoverAdminCommand(terminal))
-.addSubcommand(new NodesCommand(terminal))
+                .addSubcommand(new NodesCommand(terminal))
                 .addSubcommand(new ShardsCommand(terminal))
                 .addSubcommand(VerifySubcommand.create(terminal))
                 .addSubcommand(new WitnessCommand(

@@ -94,7 +94,9 @@ final class ClusterCommand extends ServerCommand {
             bootstrap();
         }
         requireCompleteCluster();
-        List<String> runOptions = withCity() ? List.of("--profile", profile(nodeDirectory(1)), "--city") : List.of("--profile", profile(nodeDirectory(1)));
+        List<String> runOptions = withCity()
+                ? List.of("--profile", profile(nodeDirectory(1)), "--city")
+                : List.of("--profile", profile(nodeDirectory(1)));
         List<NodeProcess> processes = new ArrayList<>();
         for (int i = 1; i <= nodes; i++) {
             processes.add(new NodeProcess("node-" + i, nodeDirectory(i), port + i, runOptions, out));

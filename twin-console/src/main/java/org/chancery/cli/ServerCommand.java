@@ -1,8 +1,8 @@
 package org.chancery.cli;
 
 import java.nio.file.Path;
-import org.chancery.DataDirectoryMode;
 import java.util.concurrent.Callable;
+import org.chancery.DataDirectoryMode;
 import org.chancery.engine.EngineModules;
 import picocli.CommandLine.Option;
 
@@ -19,16 +19,20 @@ abstract class ServerCommand implements Callable<Integer> {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "`prod`, or `demo` with public passwords. Default: `SPRING_PROFILES_ACTIVE`, else the " + "data directory's, else `demo`.")
-private String profile;
+            description = "`prod`, or `demo` with public passwords. Default: `SPRING_PROFILES_ACTIVE`, else the "
+                    + "data directory's, else `demo`.")
+    private String profile;
 
     @Option(names = "--city", description = "Add the twin of a simulated city. The data directory keeps this choice.")
     private boolean city;
 
     ServerCommand(CliTerminal terminal) {
-        profile = terminal.environment().getOrDefault("SPRING_PROFILES_ACTIVE", ""); }
+        profile = terminal.environment().getOrDefault("SPRING_PROFILES_ACTIVE", "");
+    }
 
-String profile(Path data) { return profile.isEmpty() ? (DataDirectoryMode.isProduction(data) ? "prod" : "demo") : profile; }
+    String profile(Path data) {
+        return profile.isEmpty() ? (DataDirectoryMode.isProduction(data) ? "prod" : "demo") : profile;
+    }
 
     boolean withCity() {
         if (city && !EngineModules.isInstalled("city")) {

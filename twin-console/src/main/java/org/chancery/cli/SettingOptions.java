@@ -11,9 +11,8 @@ import picocli.CommandLine.ScopeType;
 /** The {@code --set} option, which overrides the environment and configuration files. */
 class SettingOptions {
 
-/** The settings file in a data directory. The environment overrides it. */
-static final String FILE = "node.properties";
-
+    /** The settings file in a data directory. The environment overrides it. */
+    static final String FILE = "node.properties";
 
     @Option(
             names = "--set",
@@ -22,14 +21,17 @@ static final String FILE = "node.properties";
             description = "Override a setting, such as `chancery.zone=UTC`.")
     private Map<String, String> overrides = new LinkedHashMap<>();
 
-Map<String, String> overrides() { return overrides; }
-
+    Map<String, String> overrides() {
+        return overrides;
+    }
 
     /** Returns Spring Boot's arguments. The data directory cannot be overridden, since commands lock it. */
     String[] springArguments(Path data, Map<String, String> defaults) {
         Map<String, String> settings = new LinkedHashMap<>(defaults);
-        if (Files.exists(data.resolve(FILE))) { settings.put("spring.config.import", "file:" + data.resolve(FILE).toAbsolutePath()); }
-settings.putAll(overrides);
+        if (Files.exists(data.resolve(FILE))) {
+            settings.put("spring.config.import", "file:" + data.resolve(FILE).toAbsolutePath());
+        }
+        settings.putAll(overrides);
         settings.put("chancery.data", data.toString());
         return settings.entrySet().stream()
                 .map(setting -> "--" + setting.getKey() + "=" + setting.getValue())

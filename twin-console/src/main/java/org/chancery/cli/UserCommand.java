@@ -111,7 +111,9 @@ final class UserCommand {
     }
 
     @Command(name = "reset", description = "Remove all of an account's credentials and invite its user again.")
-    void reset(@Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user, @Option(names = "--print-link", description = "Print the link instead of mailing it.") boolean print)
+    void reset(
+            @Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user,
+            @Option(names = "--print-link", description = "Print the link instead of mailing it.") boolean print)
             throws InterruptedException {
         printResult(post(user, "reset?mail=" + !print, Map.of()));
     }

@@ -1,26 +1,26 @@
 package org.chancery.http;
 
-import java.util.Set;
-import java.util.concurrent.Future;
-import java.util.Map;
-import java.util.Comparator;
-import org.chancery.console.security.ClientNetwork;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.Deque;
 import java.io.IOException;
-import java.util.stream.Collectors;
-import java.util.LinkedHashSet;
-import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
-import java.util.Objects;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
 import org.apache.tomcat.util.net.SocketWrapperBase;
+import org.chancery.console.security.ClientNetwork;
 
 /**
  * Tomcat's HTTP connector, protected against slow clients. Tomcat's timeouts restart with every byte, so a client could
@@ -39,7 +39,8 @@ public final class BoundedHttpProtocol extends Http11NioProtocol {
     @Override
     public void start() throws Exception {
         super.start();
-        check = getUtilityExecutor().scheduleWithFixedDelay(this::dropExcess, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        check = getUtilityExecutor()
+                .scheduleWithFixedDelay(this::dropExcess, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -55,7 +56,9 @@ public final class BoundedHttpProtocol extends Http11NioProtocol {
         connections.retainAll(open);
         connections.addAll(open);
         List<SocketWrapperBase<NioChannel>> waiting = connections.stream()
-                .filter(connection -> (((NioSocketWrapper) connection).interestOps() & (SelectionKey.OP_READ | SelectionKey.OP_WRITE)) != 0)
+                .filter(connection ->
+                        (((NioSocketWrapper) connection).interestOps() & (SelectionKey.OP_READ | SelectionKey.OP_WRITE))
+                                != 0)
                 .toList();
         // a thread holds a connection's lock while it processes a request
         List<SocketWrapperBase<NioChannel>> blocking = waiting.stream()
@@ -73,11 +76,15 @@ public final class BoundedHttpProtocol extends Http11NioProtocol {
                 .map(connection -> connection.getSocket().getIOChannel())
                 .filter(Objects::nonNull) // closed meanwhile
                 .collect(Collectors.groupingBy(
-                        channel -> ClientNetwork.of(channel.socket().getInetAddress().getHostAddress()),
+                        channel -> ClientNetwork.of(
+                                channel.socket().getInetAddress().getHostAddress()),
                         LinkedHashMap::new,
                         Collectors.toCollection(ArrayDeque::new)));
         for (int i = 0; i < count; i++) {
-            byNetwork.values().stream().max(Comparator.comparingInt(Deque::size)).map(Deque::poll).ifPresent(this::shutDown);
+            byNetwork.values().stream()
+                    .max(Comparator.comparingInt(Deque::size))
+                    .map(Deque::poll)
+                    .ifPresent(this::shutDown);
         }
     }
 

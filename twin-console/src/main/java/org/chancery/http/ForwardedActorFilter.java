@@ -1,19 +1,19 @@
 package org.chancery.http;
 
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
-import java.util.function.Function;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
-import org.chancery.engine.Actor;
-import jakarta.servlet.ServletException;
 import java.util.Map;
-import jakarta.servlet.FilterChain;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.chancery.console.account.CurrentUser;
-import jakarta.servlet.ServletRequest;
-import jakarta.servlet.Filter;
+import org.chancery.engine.Actor;
 
 /**
  * Identifies the caller of a forwarded request, which the leader repeats against its own endpoint. The request carries
@@ -39,7 +39,8 @@ public final class ForwardedActorFilter implements Filter {
     }
 
     @Override
-    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain) throws IOException, ServletException {
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
         Optional.ofNullable(((HttpServletRequest) request).getHeader(HEADER))
                 .map(tickets::remove)
                 .ifPresent(actor -> request.setAttribute(ACTOR, actor));

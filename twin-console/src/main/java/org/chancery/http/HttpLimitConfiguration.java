@@ -1,21 +1,21 @@
 package org.chancery.http;
 
-import org.chancery.console.shell.MessageBundles;
-import org.chancery.console.security.ClientNetwork;
-import org.chancery.console.security.ApiAuthenticationEntryPoint;
-import java.util.List;
-import org.springframework.context.annotation.Bean;
-import java.util.Optional;
-import org.chancery.engine.Actor;
-import org.springframework.boot.web.servlet.FilterRegistrationBean;
-import java.time.Clock;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.chancery.console.security.ContentSecurityPolicyFilter;
-import org.springframework.context.annotation.Configuration;
 import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.console.security.ApiAuthenticationEntryPoint;
+import org.chancery.console.security.ClientNetwork;
+import org.chancery.console.security.ContentSecurityPolicyFilter;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.Actor;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
-import jakarta.servlet.Filter;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.security.web.firewall.RequestRejectedHandler;
 
 /** Installs the limits that apply to every endpoint, also on a log-only node. */
@@ -44,7 +44,8 @@ public class HttpLimitConfiguration {
             tomcat.setProtocol(BoundedHttpProtocol.class.getName());
             tomcat.addConnectorCustomizers(connector -> {
                 BoundedHttpProtocol http = (BoundedHttpProtocol) connector.getProtocolHandler();
-                http.setMaxConnections(Math.clamp(limits.memory().toBytes() / HEAP_PER_CONNECTION, 1, http.getMaxConnections()));
+                http.setMaxConnections(
+                        Math.clamp(limits.memory().toBytes() / HEAP_PER_CONNECTION, 1, http.getMaxConnections()));
             });
         };
     }
@@ -60,7 +61,9 @@ public class HttpLimitConfiguration {
         Filter filter = new RateLimitFilter(
                 request -> Optional.of(ClientNetwork.of(request.getRemoteAddr())),
                 new RequestRateLimiter(client.burst(), client.perMinute(), Clock.systemUTC()),
-                client.concurrent(), limits.exemptAddresses(), texts);
+                client.concurrent(),
+                limits.exemptAddresses(),
+                texts);
         return register(filter, BEFORE_AUTHENTICATION + 1);
     }
 
@@ -72,7 +75,8 @@ public class HttpLimitConfiguration {
     /** Explains why Spring Security's firewall rejected a request. */
     @Bean
     RequestRejectedHandler requestRejectedHandler() {
-        return (request, response, reason) -> ApiAuthenticationEntryPoint.reject(request, response, texts, 400, "bad-address");
+        return (request, response, reason) ->
+                ApiAuthenticationEntryPoint.reject(request, response, texts, 400, "bad-address");
     }
 
     @Bean
@@ -81,7 +85,9 @@ public class HttpLimitConfiguration {
         Filter filter = new RateLimitFilter(
                 request -> ForwardedActorFilter.findActor(request).map(Actor::personId),
                 new RequestRateLimiter(account.burst(), account.perMinute(), Clock.systemUTC()),
-                account.concurrent(), limits.exemptAddresses(), texts);
+                account.concurrent(),
+                limits.exemptAddresses(),
+                texts);
         return register(filter, AFTER_AUTHENTICATION);
     }
 

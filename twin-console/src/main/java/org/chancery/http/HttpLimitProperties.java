@@ -1,10 +1,11 @@
 package org.chancery.http;
 
 import java.util.Set;
-import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.util.unit.DataSize;
 import java.util.stream.IntStream;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
+
 /**
  * HTTP limit settings, under {@code chancery.http.*}. Each node counts separately. See [HTTP limits](http-limits.md).
  *
@@ -24,10 +25,20 @@ public record HttpLimitProperties(
         @DefaultValue("0") DataSize memory) {
 
     public HttpLimitProperties {
-        if (IntStream.of(client.burst, client.perMinute, client.concurrent, account.burst, account.perMinute, account.concurrent, pagesPerSession).anyMatch(limit -> limit < 1)) {
+        if (IntStream.of(
+                        client.burst,
+                        client.perMinute,
+                        client.concurrent,
+                        account.burst,
+                        account.perMinute,
+                        account.concurrent,
+                        pagesPerSession)
+                .anyMatch(limit -> limit < 1)) {
             throw new IllegalArgumentException("the limits under chancery.http must be 1 or more");
         }
-        memory = memory.toBytes() > 0 ? memory : DataSize.ofBytes(Runtime.getRuntime().maxMemory());
+        memory = memory.toBytes() > 0
+                ? memory
+                : DataSize.ofBytes(Runtime.getRuntime().maxMemory());
     }
 
     /**
@@ -37,7 +48,10 @@ public record HttpLimitProperties(
      * @param perMinute refill rate in requests per minute; raise it if many users share an address
      * @param concurrent requests in progress per address
      */
-    public record Client(@DefaultValue("1000") int burst, @DefaultValue("3000") int perMinute, @DefaultValue("64") int concurrent) {}
+    public record Client(
+            @DefaultValue("1000") int burst,
+            @DefaultValue("3000") int perMinute,
+            @DefaultValue("64") int concurrent) {}
 
     /**
      * Limits per account.
@@ -46,5 +60,8 @@ public record HttpLimitProperties(
      * @param perMinute refill rate in requests per minute; raise it for busy workers
      * @param concurrent requests in progress per account
      */
-    public record Account(@DefaultValue("600") int burst, @DefaultValue("1200") int perMinute, @DefaultValue("32") int concurrent) {}
+    public record Account(
+            @DefaultValue("600") int burst,
+            @DefaultValue("1200") int perMinute,
+            @DefaultValue("32") int concurrent) {}
 }

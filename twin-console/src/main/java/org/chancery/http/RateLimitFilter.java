@@ -1,18 +1,19 @@
 package org.chancery.http;
 
-import org.springframework.web.filter.OncePerRequestFilter;
-import org.chancery.console.shell.MessageBundles;
-import java.util.function.Function;
-import java.util.Optional;
-import org.springframework.http.HttpHeaders;
-import java.io.IOException;
-import jakarta.servlet.http.HttpServletRequest;
-import java.util.Set;
-import jakarta.servlet.ServletException;
-import jakarta.servlet.http.HttpServletResponse;
-import jakarta.servlet.FilterChain;
-import java.time.Duration;
 import static org.chancery.console.security.ApiAuthenticationEntryPoint.reject;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.chancery.console.shell.MessageBundles;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.filter.OncePerRequestFilter;
 
 /** Limits the rate of each caller's requests, and how many of them are in progress. Responds with 429 beyond that. */
 final class RateLimitFilter extends OncePerRequestFilter {
@@ -24,7 +25,12 @@ final class RateLimitFilter extends OncePerRequestFilter {
     private final MessageBundles texts;
 
     /** @param callers identifies the caller; empty if this filter does not apply */
-    RateLimitFilter(Function<HttpServletRequest, Optional<String>> callers, RequestRateLimiter rate, int concurrent, Set<String> exemptAddresses, MessageBundles texts) {
+    RateLimitFilter(
+            Function<HttpServletRequest, Optional<String>> callers,
+            RequestRateLimiter rate,
+            int concurrent,
+            Set<String> exemptAddresses,
+            MessageBundles texts) {
         this.callers = callers;
         this.rate = rate;
         this.inProgress = new ResourceQuota(Long.MAX_VALUE, concurrent);

@@ -1,23 +1,24 @@
 package org.chancery.http;
 
-import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.rest.BufferedBodyRequest;
-import java.io.InputStream;
-import java.util.stream.IntStream;
-import java.io.ByteArrayOutputStream;
-import org.chancery.engine.Actor;
-import jakarta.servlet.ServletException;
-import jakarta.servlet.FilterChain;
-import java.util.concurrent.TimeUnit;
-import org.springframework.web.filter.OncePerRequestFilter;
-import java.util.Optional;
-import java.io.IOException;
-import org.springframework.http.HttpHeaders;
-import jakarta.servlet.http.HttpServletRequest;
-import java.util.Objects;
-import jakarta.servlet.http.HttpServletResponse;
-import java.time.Duration;
 import static org.chancery.console.security.ApiAuthenticationEntryPoint.reject;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.Actor;
+import org.chancery.engine.rest.BufferedBodyRequest;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Reads each request body into memory, within a size limit, a minimum speed and a budget for all requests in progress.
@@ -57,7 +58,9 @@ public final class RequestBodyFilter extends OncePerRequestFilter {
 
     /** Estimates the heap of parsed JSON, URLs or headers, where a few bytes can become several objects. */
     public static long estimateHeap(byte[] text) {
-        long values = IntStream.range(0, text.length).filter(i -> "{[,;&/\\".indexOf(text[i]) >= 0).count();
+        long values = IntStream.range(0, text.length)
+                .filter(i -> "{[,;&/\\".indexOf(text[i]) >= 0)
+                .count();
         return (long) text.length * HEAP_PER_BYTE + values * HEAP_PER_VALUE;
     }
 
@@ -74,11 +77,15 @@ public final class RequestBodyFilter extends OncePerRequestFilter {
         Optional<Actor> actor = ForwardedActorFilter.findActor(request);
         boolean file = actor.isPresent() && isFile(request, actor.get());
         int limit = file ? FILE_BYTES : actor.isPresent() ? SIGNED_IN_BYTES : ANONYMOUS_BYTES;
-        try (Reservation reservation = new Reservation(actor.map(Actor::personId).orElse(""))) {
+        try (Reservation reservation =
+                new Reservation(actor.map(Actor::personId).orElse(""))) {
             byte[] body = read(request, limit, reservation);
             long heap = file ? (long) body.length * HEAP_PER_BYTE : estimateHeap(body);
             reservation.growTo(heap);
-require(!"uidl".equals(request.getParameter("v-r")) || UidlRequestValidator.isValid(body), 400, "malformed");
+            require(
+                    !"uidl".equals(request.getParameter("v-r")) || UidlRequestValidator.isValid(body),
+                    400,
+                    "malformed");
             request.setAttribute(HEAP, file ? 0 : heap);
             chain.doFilter(new BufferedBodyRequest(request, body, request.getContentLength()), response);
         } catch (RejectedBodyException e) {
@@ -97,7 +104,8 @@ require(!"uidl".equals(request.getParameter("v-r")) || UidlRequestValidator.isVa
         return upload || model && actor.hasAnyRole(Actor.Role.ANALYST, Actor.Role.ADMINISTRATOR);
     }
 
-    private static byte[] read(HttpServletRequest request, int limit, Reservation reservation) throws RejectedBodyException {
+    private static byte[] read(HttpServletRequest request, int limit, Reservation reservation)
+            throws RejectedBodyException {
         require(request.getContentLengthLong() <= limit, 413, "too-large");
         long graceEnd = System.nanoTime() + GRACE_PERIOD.toNanos();
         ByteArrayOutputStream body = new ByteArrayOutputStream();
@@ -107,7 +115,10 @@ require(!"uidl".equals(request.getParameter("v-r")) || UidlRequestValidator.isVa
             for (int length = in.read(chunk); length >= 0; length = in.read(chunk)) {
                 long size = body.size() + length;
                 require(size <= limit, 413, "too-large");
-                require(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - graceEnd) <= size / MIN_BYTES_PER_SECOND, 408, "incomplete");
+                require(
+                        TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - graceEnd) <= size / MIN_BYTES_PER_SECOND,
+                        408,
+                        "incomplete");
                 reservation.growTo(2 * size); // the buffer doubles when it grows
                 body.write(chunk, 0, length);
             }

@@ -64,7 +64,6 @@ public final class RequestRateLimiter {
         return Optional.empty();
     }
 
-
     /** Rounds a wait up to the whole seconds of a {@code Retry-After} header. */
     public static long toSeconds(Duration wait) {
         return Math.max(1, wait.plusSeconds(1).minusNanos(1).toSeconds());

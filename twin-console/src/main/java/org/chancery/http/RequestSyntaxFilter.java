@@ -1,19 +1,19 @@
 package org.chancery.http;
 
-import org.springframework.http.InvalidMediaTypeException;
-import org.springframework.http.MediaType;
-import org.springframework.web.filter.OncePerRequestFilter;
-import jakarta.servlet.ServletException;
-import jakarta.servlet.http.HttpServletResponse;
+import static org.chancery.console.security.ApiAuthenticationEntryPoint.reject;
+
 import jakarta.servlet.FilterChain;
-import org.chancery.console.shell.MessageBundles;
+import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Objects;
-import static org.chancery.console.security.ApiAuthenticationEntryPoint.reject;
-
 import org.apache.tomcat.util.http.InvalidParameterException;
+import org.chancery.console.shell.MessageBundles;
+import org.springframework.http.InvalidMediaTypeException;
+import org.springframework.http.MediaType;
+import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Guards what the container parses before authentication, whenever a filter asks for a parameter. Forms have the
@@ -32,7 +32,8 @@ final class RequestSyntaxFilter extends OncePerRequestFilter {
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         String type = Objects.toString(request.getContentType(), "").strip().toLowerCase(Locale.ROOT);
-        if (!isConcrete(type) || type.startsWith("multipart/") && !request.getServletPath().equals("/engine-rest")) {
+        if (!isConcrete(type)
+                || type.startsWith("multipart/") && !request.getServletPath().equals("/engine-rest")) {
             reject(request, response, texts, 415, "json-only");
             return;
         }
@@ -43,13 +44,12 @@ final class RequestSyntaxFilter extends OncePerRequestFilter {
         }
     }
 
-
-/** Libraries fail on a wildcard or an unknown character set. */
-private static boolean isConcrete(String type) {
-try {
-return type.isEmpty() || MediaType.parseMediaType(type).isConcrete();
-} catch (InvalidMediaTypeException e) {
-return false;
-}
-}
+    /** Libraries fail on a wildcard or an unknown character set. */
+    private static boolean isConcrete(String type) {
+        try {
+            return type.isEmpty() || MediaType.parseMediaType(type).isConcrete();
+        } catch (InvalidMediaTypeException e) {
+            return false;
+        }
+    }
 }

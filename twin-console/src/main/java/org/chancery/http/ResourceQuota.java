@@ -2,6 +2,7 @@ package org.chancery.http;
 
 import java.util.HashMap;
 import java.util.Map;
+
 /** Counts the units of a resource that are in use, with a limit per owner and in total. Thread-safe. */
 final class ResourceQuota {
 

@@ -1,9 +1,9 @@
 package org.chancery.http;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Set;
 import java.io.ByteArrayInputStream;
 import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -34,12 +34,15 @@ final class UidlRequestValidator {
         int events = 0;
         int parts = 0;
         int characters = 0;
-        try (JsonParser json = JsonMapper.shared().createParser(new InputStreamReader(new ByteArrayInputStream(body), StandardCharsets.UTF_8))) {
+        try (JsonParser json = JsonMapper.shared()
+                .createParser(new InputStreamReader(new ByteArrayInputStream(body), StandardCharsets.UTF_8))) {
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
                 int depth = json.streamReadContext().getNestingDepth();
                 if (token == JsonToken.START_OBJECT && depth == EVENT_DEPTH) {
                     events++;
-                } else if (token.isScalarValue() && depth <= EVENT_DEPTH + 1 && ADDRESS_PARTS.contains(String.valueOf(json.currentName()))) {
+                } else if (token.isScalarValue()
+                        && depth <= EVENT_DEPTH + 1
+                        && ADDRESS_PARTS.contains(String.valueOf(json.currentName()))) {
                     parts++;
                     characters += json.getStringLength();
                 }

@@ -1,6 +1,5 @@
 package org.chancery.console;
 
-import java.util.regex.MatchResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.commons.codec.binary.Base32;
@@ -58,10 +58,29 @@ class AccountsIT {
         mail = new GreenMail(smtp);
         mail.start();
         Path data = home.resolve("data");
-CommandRun init = CommandRun.of("init", "--data=" + data, "--secrets=" + home.resolve("secrets"), "--url=https://office.example", "--zone=Asia/Shanghai", "--admin=ann", "--admin=bob",
-"--set=chancery.mail.host=127.0.0.1", "--set=chancery.mail.port=" + mail.getSmtp().getPort(), "--set=chancery.mail.security=none", "--set=chancery.mail.from=accounts@office.example");
-invitations = Pattern.compile("invitation#.+").matcher(init.text()).results().map(MatchResult::group).toList();
-application = Application.node().run("--server.port=0", "--spring.profiles.active=prod", "--chancery.data=" + data, "--spring.config.import=file:" + data.resolve("node.properties"));
+        CommandRun init = CommandRun.of(
+                "init",
+                "--data=" + data,
+                "--secrets=" + home.resolve("secrets"),
+                "--url=https://office.example",
+                "--zone=Asia/Shanghai",
+                "--admin=ann",
+                "--admin=bob",
+                "--set=chancery.mail.host=127.0.0.1",
+                "--set=chancery.mail.port=" + mail.getSmtp().getPort(),
+                "--set=chancery.mail.security=none",
+                "--set=chancery.mail.from=accounts@office.example");
+        invitations = Pattern.compile("invitation#.+")
+                .matcher(init.text())
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        application = Application.node()
+                .run(
+                        "--server.port=0",
+                        "--spring.profiles.active=prod",
+                        "--chancery.data=" + data,
+                        "--spring.config.import=file:" + data.resolve("node.properties"));
         console = ConsoleFixture.connectTo(
                 ((WebServerApplicationContext) application).getWebServer().getPort());
     }

@@ -1,50 +1,50 @@
 package org.chancery.console;
 
-import org.chancery.engine.Actor;
-import java.util.Set;
-import org.springframework.boot.web.servlet.FilterRegistrationBean;
-import org.chancery.http.ForwardedActorFilter;
-import java.util.stream.Stream;
-import org.springframework.beans.factory.annotation.Autowired;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.net.Socket;
-import org.junit.jupiter.api.BeforeAll;
-import org.chancery.testkit.Requires;
-import java.net.URI;
-import java.util.concurrent.CompletableFuture;
-import java.nio.file.Path;
-import java.net.http.HttpResponse;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
-import org.junit.jupiter.api.AfterAll;
-import java.time.Duration;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Map;
-import org.chancery.testkit.Suite;
-import java.net.http.HttpRequest;
-import org.springframework.http.ResponseEntity;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import com.microsoft.playwright.options.ColorScheme;
-import org.junit.jupiter.api.Test;
-import java.util.ArrayList;
-import org.chancery.testkit.Tool;
-import java.net.http.HttpClient;
-import org.junit.jupiter.api.AfterEach;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
-import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
 import java.net.CookieManager;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.http.ForwardedActorFilter;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Attacks a node over HTTP. Each test is a different client behind a trusted proxy. */
 @Tag(Suite.BROWSER)
@@ -61,18 +61,23 @@ class HostileRequestsIT {
     private static ConsoleFixture console;
 
     private final CookieManager cookies = new CookieManager();
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).cookieHandler(cookies).build();
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .cookieHandler(cookies)
+            .build();
     private String address = newAddress();
 
     /** Adds an endpoint that declares no roles, out of sight of component scanning. */
     static class UndeclaredEndpoint {
 
-@Autowired
-FilterRegistrationBean<ForwardedActorFilter> forwarding;
+        @Autowired
+        FilterRegistrationBean<ForwardedActorFilter> forwarding;
 
         UndeclaredEndpoint(RequestMappingHandlerMapping requestMappingHandlerMapping) throws NoSuchMethodException {
             requestMappingHandlerMapping.registerMapping(
-                    RequestMappingInfo.paths("/api/undeclared").build(), this, getClass().getDeclaredMethod("get"));
+                    RequestMappingInfo.paths("/api/undeclared").build(),
+                    this,
+                    getClass().getDeclaredMethod("get"));
         }
 
         ResponseEntity<String> get() {
@@ -84,16 +89,19 @@ FilterRegistrationBean<ForwardedActorFilter> forwarding;
 
     @BeforeAll
     static void start() {
-        console = ConsoleFixture.with(UndeclaredEndpoint.class, data, Map.of(
-                "server.forward-headers-strategy", "native",
-                "server.tomcat.threads.max", "40",
-                "server.tomcat.max-connections", "200",
-                "chancery.http.client.burst", "150",
-                "chancery.http.client.per-minute", "1",
-                "chancery.http.account.burst", "12",
-                "chancery.http.account.per-minute", "1",
-                "chancery.http.pages-per-session", "3",
-                "chancery.http.memory", "64MB"));
+        console = ConsoleFixture.with(
+                UndeclaredEndpoint.class,
+                data,
+                Map.of(
+                        "server.forward-headers-strategy", "native",
+                        "server.tomcat.threads.max", "40",
+                        "server.tomcat.max-connections", "200",
+                        "chancery.http.client.burst", "150",
+                        "chancery.http.client.per-minute", "1",
+                        "chancery.http.account.burst", "12",
+                        "chancery.http.account.per-minute", "1",
+                        "chancery.http.pages-per-session", "3",
+                        "chancery.http.memory", "64MB"));
     }
 
     @AfterAll
@@ -111,7 +119,7 @@ FilterRegistrationBean<ForwardedActorFilter> forwarding;
         OpenPage page = openPage();
         assertThat(navigate(page, 0, "q=" + "x".repeat(1_000_000)).statusCode()).isEqualTo(413);
         assertThat(navigate(page, 0, "a&".repeat(5_000)).statusCode()).isEqualTo(400);
-assertThat(navigate(page, 0, "q=x").body()).contains("vaadin-login-form");
+        assertThat(navigate(page, 0, "q=x").body()).contains("vaadin-login-form");
     }
 
     @Test
@@ -149,22 +157,25 @@ assertThat(navigate(page, 0, "q=x").body()).contains("vaadin-login-form");
         OpenPage page = openPage();
         CompletableFuture<Void> connected = new CompletableFuture<>();
         CompletableFuture<Void> closed = new CompletableFuture<>();
-        URI push = URI.create(console.address().replace("http", "ws") + "VAADIN/push?v-r=push&v-uiId=" + page.id()
-                + "&v-pushId=" + page.pushId()
-                + "&X-Atmosphere-Transport=websocket&X-Atmosphere-tracking-id=0&X-atmo-protocol=true&X-Atmosphere-Framework=3.1.2");
-        WebSocket socket = http.newWebSocketBuilder().buildAsync(push, new WebSocket.Listener() {
-            @Override
-            public CompletionStage<?> onText(WebSocket from, CharSequence text, boolean last) {
-                connected.complete(null);
-                return WebSocket.Listener.super.onText(from, text, last);
-            }
+        URI push = URI.create(
+                console.address().replace("http", "ws") + "VAADIN/push?v-r=push&v-uiId=" + page.id()
+                        + "&v-pushId=" + page.pushId()
+                        + "&X-Atmosphere-Transport=websocket&X-Atmosphere-tracking-id=0&X-atmo-protocol=true&X-Atmosphere-Framework=3.1.2");
+        WebSocket socket = http.newWebSocketBuilder()
+                .buildAsync(push, new WebSocket.Listener() {
+                    @Override
+                    public CompletionStage<?> onText(WebSocket from, CharSequence text, boolean last) {
+                        connected.complete(null);
+                        return WebSocket.Listener.super.onText(from, text, last);
+                    }
 
-            @Override
-            public CompletionStage<?> onClose(WebSocket from, int status, String reason) {
-                closed.complete(null);
-                return null;
-            }
-        }).join();
+                    @Override
+                    public CompletionStage<?> onClose(WebSocket from, int status, String reason) {
+                        closed.complete(null);
+                        return null;
+                    }
+                })
+                .join();
         assertThat(connected).succeedsWithin(Duration.ofSeconds(10));
         assertThat(closed).isNotDone();
         socket.sendText("2000000000|the first of many fragments", true);
@@ -175,7 +186,8 @@ assertThat(navigate(page, 0, "q=x").body()).contains("vaadin-login-form");
     void largeBodyIsRefusedWithOrWithoutALength() throws Exception {
         BodyPublisher body = BodyPublishers.ofString("{\"name\":\"" + "x".repeat(1_500_000) + "\"}");
         for (BodyPublisher each : List.of(body, BodyPublishers.fromPublisher(body))) {
-            HttpResponse<String> response = send(as("founder", "api/shards").header("Content-Type", JSON).POST(each));
+            HttpResponse<String> response = send(
+                    as("founder", "api/shards").header("Content-Type", JSON).POST(each));
             assertThat(response.statusCode()).isEqualTo(413);
             assertThat(response.body()).contains("too-large", "Nothing was changed");
         }
@@ -183,21 +195,34 @@ assertThat(navigate(page, 0, "q=x").body()).contains("vaadin-login-form");
 
     @Test
     void formsAreLimitedBeforeAuthentication() throws Exception {
-        assertThat(post(request("login"), FORM, "username=" + "x".repeat(100_000)).statusCode()).isEqualTo(413);
-        assertThat(post(request("vaadinServlet/"), "multipart/form-data; boundary=b", "--b--").statusCode()).isEqualTo(415);
+        assertThat(post(request("login"), FORM, "username=" + "x".repeat(100_000))
+                        .statusCode())
+                .isEqualTo(413);
+        assertThat(post(request("vaadinServlet/"), "multipart/form-data; boundary=b", "--b--")
+                        .statusCode())
+                .isEqualTo(415);
     }
 
-@Test
-void malformedInputIsNotAServerError() throws Exception {
-openPage();
-assertThat(post(request("?v-r=heartbeat&v-uiId=x"), JSON, "").statusCode()).isEqualTo(400);
-assertThat(send(request("actuator/health/x").header("Content-Type", "*/*")).statusCode()).isEqualTo(415);
-assertThat(post(as("admin2", "engine-rest/task"), JSON, "{\"sorting\":[null]}").statusCode()).isEqualTo(400);
-assertThat(post(as("admin2", "engine-rest/task"), JSON, "null").statusCode()).isEqualTo(200);
-assertThat(send(as("admin2", "engine-rest/task/1").setHeader("Accept-Language", "1")).statusCode()).isEqualTo(400);
-assertThat(send(as("admin2", "engine-rest/task?sortBy=x").setHeader("Accept-Language", "a:b")).statusCode()).isEqualTo(400);
-}
-
+    @Test
+    void malformedInputIsNotAServerError() throws Exception {
+        openPage();
+        assertThat(post(request("?v-r=heartbeat&v-uiId=x"), JSON, "").statusCode())
+                .isEqualTo(400);
+        assertThat(send(request("actuator/health/x").header("Content-Type", "*/*"))
+                        .statusCode())
+                .isEqualTo(415);
+        assertThat(post(as("admin2", "engine-rest/task"), JSON, "{\"sorting\":[null]}")
+                        .statusCode())
+                .isEqualTo(400);
+        assertThat(post(as("admin2", "engine-rest/task"), JSON, "null").statusCode())
+                .isEqualTo(200);
+        assertThat(send(as("admin2", "engine-rest/task/1").setHeader("Accept-Language", "1"))
+                        .statusCode())
+                .isEqualTo(400);
+        assertThat(send(as("admin2", "engine-rest/task?sortBy=x").setHeader("Accept-Language", "a:b"))
+                        .statusCode())
+                .isEqualTo(400);
+    }
 
     @Test
     void roleIsCheckedBeforeTheBodyIsParsed() throws Exception {
@@ -220,15 +245,21 @@ assertThat(send(as("admin2", "engine-rest/task?sortBy=x").setHeader("Accept-Lang
 
     @Test
     void forwardingTicketWorksOnceAndOnlyForTheEngine() {
-        ForwardedActorFilter actors = console.bean(UndeclaredEndpoint.class).forwarding.getFilter();
+        ForwardedActorFilter actors =
+                console.bean(UndeclaredEndpoint.class).forwarding.getFilter();
         Actor auditor = new Actor("p-forwarded", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
-        List<Integer> statuses = actors.withTicket(auditor, ticket -> Stream.of("api/ledgers", "engine-rest/version", "engine-rest/version")
-                .map(path -> request(path).header(ForwardedActorFilter.HEADER, ticket).build())
-                .map(request -> http.sendAsync(request, BodyHandlers.discarding()).join().statusCode())
-                .toList());
+        List<Integer> statuses = actors.withTicket(
+                auditor,
+                ticket -> Stream.of("api/ledgers", "engine-rest/version", "engine-rest/version")
+                        .map(path -> request(path)
+                                .header(ForwardedActorFilter.HEADER, ticket)
+                                .build())
+                        .map(request -> http.sendAsync(request, BodyHandlers.discarding())
+                                .join()
+                                .statusCode())
+                        .toList());
         assertThat(statuses).containsExactly(401, 200, 401);
     }
-
 
     @Test
     void clientIsRateLimitedOnEveryPath() throws Exception {
@@ -255,19 +286,22 @@ assertThat(send(as("admin2", "engine-rest/task?sortBy=x").setHeader("Accept-Lang
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "POST /login HTTP/1.1\r\nHost: a\r\nContent-Type: " + FORM + "\r\nContent-Length: 999\r\n\r\nu",
-        "POST /api/shards HTTP/1.1\r\nHost: a\r\nContent-Length: 999\r\n\r\n{",
-        "GET /login HTTP/1.1\r\nHo"
-    })
+    @ValueSource(
+            strings = {
+                "POST /login HTTP/1.1\r\nHost: a\r\nContent-Type: " + FORM + "\r\nContent-Length: 999\r\n\r\nu",
+                "POST /api/shards HTTP/1.1\r\nHost: a\r\nContent-Length: 999\r\n\r\n{",
+                "GET /login HTTP/1.1\r\nHo"
+            })
     void slowClientsCannotHoldAllThreadsOrConnections(String unfinished) throws Exception {
         List<Socket> sockets = new ArrayList<>();
         try {
             for (int i = 0; i < 220; i++) {
-                sockets.add(new Socket("127.0.0.1", URI.create(console.address()).getPort()));
+                sockets.add(
+                        new Socket("127.0.0.1", URI.create(console.address()).getPort()));
                 sockets.getLast().getOutputStream().write(unfinished.getBytes(UTF_8));
             }
-            assertThat(send(request("log.vkey").timeout(Duration.ofSeconds(10))).statusCode()).isEqualTo(200);
+            assertThat(send(request("log.vkey").timeout(Duration.ofSeconds(10))).statusCode())
+                    .isEqualTo(200);
         } finally {
             for (Socket socket : sockets) {
                 socket.close();
@@ -289,18 +323,30 @@ assertThat(send(as("admin2", "engine-rest/task?sortBy=x").setHeader("Accept-Lang
 
     @Test
     void secureRequestsUseOnlyHostCookies() throws Exception {
-        List<String> set = post(request("login").header("X-Forwarded-Proto", "https"), FORM,
-                "username=seal&password=" + ConsoleFixture.PASSWORD).headers().allValues("Set-Cookie");
-        assertThat(set).allSatisfy(cookie -> assertThat(cookie).startsWith("__Host-").contains("Secure", "Path=/;"));
+        List<String> set = post(
+                        request("login").header("X-Forwarded-Proto", "https"),
+                        FORM,
+                        "username=seal&password=" + ConsoleFixture.PASSWORD)
+                .headers()
+                .allValues("Set-Cookie");
+        assertThat(set)
+                .allSatisfy(cookie -> assertThat(cookie).startsWith("__Host-").contains("Secure", "Path=/;"));
         for (String name : List.of("JSESSIONID", "chancery-login")) {
-            String cookie = set.stream().filter(one -> one.contains(name)).toList().getLast().split(";")[0];
+            String cookie = set.stream()
+                    .filter(one -> one.contains(name))
+                    .toList()
+                    .getLast()
+                    .split(";")[0];
             assertThat(secureInboxStatus(cookie)).as(name).isEqualTo(200);
-            assertThat(secureInboxStatus(cookie.replace("__Host-", ""))).as("planted " + name).isEqualTo(302);
+            assertThat(secureInboxStatus(cookie.replace("__Host-", "")))
+                    .as("planted " + name)
+                    .isEqualTo(302);
         }
     }
 
     private int secureInboxStatus(String cookie) throws Exception {
-        return send(request("inbox").headers("X-Forwarded-Proto", "https", "Accept", "text/html", "Cookie", cookie)).statusCode();
+        return send(request("inbox").headers("X-Forwarded-Proto", "https", "Accept", "text/html", "Cookie", cookie))
+                .statusCode();
     }
 
     @Test
@@ -316,7 +362,10 @@ assertThat(send(as("admin2", "engine-rest/task?sortBy=x").setHeader("Accept-Lang
     void responsesOtherThanPagesMayLoadNothing() throws Exception {
         for (String path : List.of("checkpoint", "api/ledger/status", "engine-rest/version", "actuator/health")) {
             assertThat(send(request(path)).headers().allValues("Content-Security-Policy"))
-                    .singleElement().asString().startsWith("default-src 'none'").doesNotContain("unsafe");
+                    .singleElement()
+                    .asString()
+                    .startsWith("default-src 'none'")
+                    .doesNotContain("unsafe");
         }
     }
 
@@ -337,7 +386,9 @@ assertThat(send(as("admin2", "engine-rest/task?sortBy=x").setHeader("Accept-Lang
     }
 
     private OpenPage openPage() throws Exception {
-        JsonNode config = JsonMapper.shared().readTree(send(request("?v-r=init&location=login")).body()).path("appConfig");
+        JsonNode config = JsonMapper.shared()
+                .readTree(send(request("?v-r=init&location=login")).body())
+                .path("appConfig");
         return new OpenPage(
                 config.path("v-uiId").asInt(),
                 config.at("/uidl/Vaadin-Security-Key").asString(),
@@ -354,7 +405,9 @@ assertThat(send(as("admin2", "engine-rest/task?sortBy=x").setHeader("Accept-Lang
 
     private boolean isOpen(OpenPage page) throws Exception {
         cookies.getCookieStore().removeAll();
-        return post(request("?v-r=heartbeat&v-uiId=" + page.id()).header("Cookie", page.session()), JSON, "").statusCode() == 200;
+        return post(request("?v-r=heartbeat&v-uiId=" + page.id()).header("Cookie", page.session()), JSON, "")
+                        .statusCode()
+                == 200;
     }
 
     private static String newAddress() {
@@ -362,11 +415,13 @@ assertThat(send(as("admin2", "engine-rest/task?sortBy=x").setHeader("Accept-Lang
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(console.address() + path)).headers("X-Forwarded-For", address, "Accept-Language", "en");
+        return HttpRequest.newBuilder(URI.create(console.address() + path))
+                .headers("X-Forwarded-For", address, "Accept-Language", "en");
     }
 
     private HttpRequest.Builder as(String user, String path) {
-        return request(path).header("Authorization", ApiClientFixture.of(console, user).authorization());
+        return request(path)
+                .header("Authorization", ApiClientFixture.of(console, user).authorization());
     }
 
     private HttpResponse<String> post(HttpRequest.Builder request, String type, String body) throws Exception {

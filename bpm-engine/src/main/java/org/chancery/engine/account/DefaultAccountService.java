@@ -1,6 +1,5 @@
 package org.chancery.engine.account;
 
-import org.chancery.engine.authorization.WriteRateLimiter;
 import java.sql.Connection;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -29,6 +28,7 @@ import org.chancery.engine.UserAccount.Credentials;
 import org.chancery.engine.UserAccount.Invitation;
 import org.chancery.engine.UserAccount.Profile;
 import org.chancery.engine.account.AccountRepository.RowState;
+import org.chancery.engine.authorization.WriteRateLimiter;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.persistence.CaseEventRecorder;
@@ -42,14 +42,14 @@ import org.chancery.ledger.SubjectKeyStore;
 public final class DefaultAccountService implements AccountService {
 
     private static final int REGISTRATIONS_PER_HOUR = 2_000;
-private static final int OWN_CHANGES_PER_HOUR = 60;
+    private static final int OWN_CHANGES_PER_HOUR = 60;
 
-private final TransactionRunner transactions;
+    private final TransactionRunner transactions;
     private final AccountRepository accounts;
     private final OrganisationService organisation;
     private final Clock clock;
-private final WriteRateLimiter registrations;
-private final WriteRateLimiter ownChanges;
+    private final WriteRateLimiter registrations;
+    private final WriteRateLimiter ownChanges;
 
     public DefaultAccountService(
             TransactionRunner transactions, SubjectKeyStore keys, OrganisationService organisation, Clock clock) {
@@ -57,8 +57,8 @@ private final WriteRateLimiter ownChanges;
         this.accounts = new AccountRepository(keys);
         this.organisation = organisation;
         this.clock = clock;
-this.registrations = new WriteRateLimiter(clock, REGISTRATIONS_PER_HOUR, "user.rate-limited");
-this.ownChanges = new WriteRateLimiter(clock, OWN_CHANGES_PER_HOUR, "user.rate-limited");
+        this.registrations = new WriteRateLimiter(clock, REGISTRATIONS_PER_HOUR, "user.rate-limited");
+        this.ownChanges = new WriteRateLimiter(clock, OWN_CHANGES_PER_HOUR, "user.rate-limited");
     }
 
     @Override
@@ -126,7 +126,7 @@ this.ownChanges = new WriteRateLimiter(clock, OWN_CHANGES_PER_HOUR, "user.rate-l
     @Override
     public void register(String email, String name, String passwordHash) {
         registrations.acquire("everyone", 1);
-UserAccount account = prepare(email, name, Access.CITIZEN, Credentials.ofPassword(passwordHash));
+        UserAccount account = prepare(email, name, Access.CITIZEN, Credentials.ofPassword(passwordHash));
         exclusively(connection -> insert(connection, account, "register"));
     }
 
@@ -268,7 +268,7 @@ UserAccount account = prepare(email, name, Access.CITIZEN, Credentials.ofPasswor
             boolean removesStaff = !access.isCitizen()
                     && (type == ChangeType.ERASE || request.access().isCitizen());
             boolean relinks = !access.providerSubject().equals(request.access().providerSubject());
-if (access.isPrivileged() || request.access().isPrivileged() || removesStaff || relinks) {
+            if (access.isPrivileged() || request.access().isPrivileged() || removesStaff || relinks) {
                 accounts.save(connection, account.withPendingChange(Optional.of(request)));
                 record(connection, "request-" + type);
             } else {
@@ -334,11 +334,13 @@ if (access.isPrivileged() || request.access().isPrivileged() || removesStaff || 
         }
     }
 
-/** Also drops the provider link, which is a way to sign in, and the identity check, since the holder may change. */
-private static UserAccount withoutCredentials(UserAccount account, boolean enabled, Credentials invited) {
-Access old = account.access();
-return account.nextGeneration(new Access(old.organisation(), old.roles(), old.groups(), ""), enabled).with(Profile.unverified(account.profile().names())).with(invited); }
-
+    /** Also drops the provider link, which is a way to sign in, and the identity check, since the holder may change. */
+    private static UserAccount withoutCredentials(UserAccount account, boolean enabled, Credentials invited) {
+        Access old = account.access();
+        return account.nextGeneration(new Access(old.organisation(), old.roles(), old.groups(), ""), enabled)
+                .with(Profile.unverified(account.profile().names()))
+                .with(invited);
+    }
 
     /** Destroys the keys of erased accounts. A leader task, so that a crash cannot leave a key behind. */
     public void destroyErasedKeys() {
@@ -398,8 +400,10 @@ return account.nextGeneration(new Access(old.organisation(), old.roles(), old.gr
     }
 
     private void update(Actor actor, String personId, String action, UnaryOperator<UserAccount> change) {
-        if (actor.personId().equals(personId)) { ownChanges.acquire(personId, 1); }
-exclusively(actor, connection -> update(personId, action, change));
+        if (actor.personId().equals(personId)) {
+            ownChanges.acquire(personId, 1);
+        }
+        exclusively(actor, connection -> update(personId, action, change));
     }
 
     private void update(String personId, String action, UnaryOperator<UserAccount> change) {

@@ -37,8 +37,11 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
         };
     }
 
-@Override protected void initIdGenerator() { super.initIdGenerator(); idGenerator = new CommandStepLimiter(idGenerator); }
-
+    @Override
+    protected void initIdGenerator() {
+        super.initIdGenerator();
+        idGenerator = new CommandStepLimiter(idGenerator);
+    }
 
     private Configuration parse() {
         super.initSqlSessionFactory();

@@ -1,6 +1,5 @@
 package org.chancery.engine.login;
 
-import org.chancery.engine.authorization.WriteRateLimiter;
 import java.sql.Connection;
 import java.time.Clock;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.LoginService;
+import org.chancery.engine.authorization.WriteRateLimiter;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseKeyProvider;
@@ -27,13 +27,13 @@ public final class DefaultLoginService implements LoginService {
     private final TransactionRunner transactions;
     private final SubjectKeyStore keys;
     private final Clock clock;
-private final WriteRateLimiter newPasskeys;
+    private final WriteRateLimiter newPasskeys;
 
     public DefaultLoginService(TransactionRunner transactions, SubjectKeyStore keys, Clock clock) {
         this.transactions = transactions;
         this.keys = keys;
         this.clock = clock;
-this.newPasskeys = new WriteRateLimiter(clock, 3 * MAX_PASSKEYS, "user.rate-limited");
+        this.newPasskeys = new WriteRateLimiter(clock, 3 * MAX_PASSKEYS, "user.rate-limited");
     }
 
     @Override
@@ -94,7 +94,7 @@ this.newPasskeys = new WriteRateLimiter(clock, 3 * MAX_PASSKEYS, "user.rate-limi
             throw new EngineException.NotPermitted("passkey.name", Map.of("most", MAX_NAME_LENGTH));
         }
         newPasskeys.acquire(actor.personId(), 1);
-new CaseKeyProvider(keys).requireNotErased(actor.personId());
+        new CaseKeyProvider(keys).requireNotErased(actor.personId());
         LoginCipher cipher = LoginCipher.withKeysFor(keys, Stream.of(actor.personId()));
         Passkey passkey = new Passkey(id, actor.personId(), name, credential, clock.instant(), Optional.empty());
         transactions.execute(actor, connection -> {

@@ -115,8 +115,8 @@ final class RestAccessFilter implements Filter {
         } else if (body.setsReservedVariable()) {
             reject(request, response, 403, "rest.variables", Map.of());
         } else if (body.containsNullElement()) {
-reject(request, response, 400, "rest.null-element", Map.of());
-} else if (!commands.tryHandle(actor, restPath, request, body, response)) {
+            reject(request, response, 400, "rest.null-element", Map.of());
+        } else if (!commands.tryHandle(actor, restPath, request, body, response)) {
             RestShard shard = shards.get(restPath.shard());
             new WorkerRequestSanitizer(shard.engine(), shard.files()).sanitize(actor, restPath.path(), body);
             chain.doFilter(new BufferedBodyRequest(request, body.toBytes()), response);

@@ -1,18 +1,22 @@
 package org.chancery.engine.rest;
 
-import java.util.Map;
-import org.glassfish.jersey.message.internal.HeaderValueException;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.DatabaseOutageClassifier;
 import org.chancery.engine.gate.RedactedException;
+import org.glassfish.jersey.message.internal.HeaderValueException;
 import org.operaton.bpm.engine.OptimisticLockingException;
+import org.operaton.bpm.engine.exception.DeploymentResourceNotFoundException;
+import org.operaton.bpm.engine.exception.NullValueException;
 import org.operaton.bpm.engine.rest.exception.ExceptionHandlerHelper;
 
 /**
@@ -34,12 +38,22 @@ public final class RestExceptionMapper implements ExceptionMapper<Throwable> {
     /** Omits the message of a server error, because database errors quote statements and values. */
     private Response toOperatonResponse(Throwable thrown) {
         if (thrown instanceof HeaderValueException) {
-return build(RestErrorResponse.rejected(400, "rest.header", Map.of(), locale()));
-}
-Response standard = ExceptionHandlerHelper.getInstance().getResponse(thrown);
+            return build(RestErrorResponse.rejected(400, "rest.header", Map.of(), locale()));
+        }
+        Response standard = ExceptionHandlerHelper.getInstance().getResponse(thrown);
+        if (standard.getStatus() >= 500 && isMissingValue(thrown)) {
+            return build(RestErrorResponse.rejected(400, "rest.missing-value", Map.of(), locale()));
+        }
         return standard.getStatus() < 500
                 ? standard
                 : build(RestErrorResponse.of(new EngineException.Failed("REST", thrown), locale()));
+    }
+
+    /** Operaton reports some unknown ids and missing parameters as server errors. */
+    private static boolean isMissingValue(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause ->
+                        cause instanceof NullValueException || cause instanceof DeploymentResourceNotFoundException);
     }
 
     static Optional<EngineException> findEngineException(Throwable thrown) {
@@ -59,10 +73,10 @@ Response standard = ExceptionHandlerHelper.getInstance().getResponse(thrown);
 
     private Locale locale() {
         try {
-return headers.getAcceptableLanguages().stream().findFirst().orElse(Locale.ENGLISH);
-} catch (HeaderValueException malformedHeader) {
-return Locale.ENGLISH;
-}
+            return headers.getAcceptableLanguages().stream().findFirst().orElse(Locale.ENGLISH);
+        } catch (HeaderValueException malformedHeader) {
+            return Locale.ENGLISH;
+        }
     }
 
     private static Response build(RestErrorResponse errorResponse) {

@@ -99,16 +99,17 @@ record RestRequestBody(JsonNode json) {
         return false;
     }
 
-/** Returns whether a list outside a variable's value contains null, on which Operaton's resources fail. */
-boolean containsNullElement() {
-return containsNullElement(json);
-}
+    /** Returns whether a list outside a variable's value contains null, on which Operaton's resources fail. */
+    boolean containsNullElement() {
+        return containsNullElement(json);
+    }
 
-private static boolean containsNullElement(JsonNode node) {
-return node.isArray() ? node.valueStream().anyMatch(element -> element.isNull() || containsNullElement(element))
-: node.propertyStream().anyMatch(member -> !member.getKey().equals("value") && containsNullElement(member.getValue()));
-}
-
+    private static boolean containsNullElement(JsonNode node) {
+        return node.isArray()
+                ? node.valueStream().anyMatch(element -> element.isNull() || containsNullElement(element))
+                : node.propertyStream()
+                        .anyMatch(member -> !member.getKey().equals("value") && containsNullElement(member.getValue()));
+    }
 
     /** Converts {@code {"variables": {"name": {"value": …}}}} to a map from name to value. */
     Map<String, Object> variables() {

@@ -176,12 +176,14 @@ class ExpressionLimitsTest {
                 .contains(EXCEEDED);
     }
 
-@Test void loopWithoutAWaitStateIsStopped() {
-deploy("loop.bpmn", PROCESS.formatted("", "").replaceFirst("(?s)<task .*</task>", """
+    @Test
+    void loopWithoutAWaitStateIsStopped() {
+        deploy("loop.bpmn", PROCESS.formatted("", "").replaceFirst("(?s)<task .*</task>", """
                 <task id="step"><multiInstanceLoopCharacteristics isSequential="true">
                   <loopCardinality>${2000000000}</loopCardinality></multiInstanceLoopCharacteristics></task>"""));
-assertThatThrownBy(() -> fixture.engine.getRuntimeService().startProcessInstanceByKey("costly")).hasStackTraceContaining(EXCEEDED); }
-
+        assertThatThrownBy(() -> fixture.engine.getRuntimeService().startProcessInstanceByKey("costly"))
+                .hasStackTraceContaining(EXCEEDED);
+    }
 
     @ParameterizedTest
     @ValueSource(

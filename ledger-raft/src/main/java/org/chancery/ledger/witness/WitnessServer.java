@@ -1,6 +1,5 @@
 package org.chancery.ledger.witness;
 
-import java.util.Map;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -8,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,8 +30,17 @@ public final class WitnessServer implements AutoCloseable {
     private static final String SIZE = "text/x.tlog.size";
 
     static {
-        // The JDK's server has only these process-wide settings, and by default waits forever for any number of clients.
-        Map.of("jdk.httpserver.maxConnections", "512", "sun.net.httpserver.maxReqHeaderSize", "16384", "sun.net.httpserver.maxReqTime", "20", "sun.net.httpserver.maxRspTime", "120")
+        // The JDK's server has only these process-wide settings, and by default waits forever for any number of
+        // clients.
+        Map.of(
+                        "jdk.httpserver.maxConnections",
+                        "512",
+                        "sun.net.httpserver.maxReqHeaderSize",
+                        "16384",
+                        "sun.net.httpserver.maxReqTime",
+                        "20",
+                        "sun.net.httpserver.maxRspTime",
+                        "120")
                 .forEach(System.getProperties()::putIfAbsent);
     }
 
@@ -75,7 +84,7 @@ public final class WitnessServer implements AutoCloseable {
             byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", reply.contentType());
             exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-exchange.getResponseHeaders().set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
+            exchange.getResponseHeaders().set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
             exchange.sendResponseHeaders(reply.status(), body.length);
             exchange.getResponseBody().write(body);
             exchange.getResponseBody()
@@ -88,14 +97,16 @@ exchange.getResponseHeaders().set("Content-Security-Policy", "default-src 'none'
         boolean post = exchange.getRequestMethod().equals("POST");
         try {
             InetAddress caller = exchange.getRemoteAddress().getAddress();
-boolean allowed = witness.attestor().isRateLimited(path) ? tryAcquire(caller) : requestLimiter.tryAcquire(WitnessRateLimiter.network(caller) + (post ? " write" : " read"));
-if (!allowed) {
-exchange.getResponseHeaders().set("Retry-After", "1");
-return text(TOO_MANY_REQUESTS, "too many requests; retry in a second\n");
-}
-if (path.equals("/add-checkpoint")) {
-return post ? addCheckpoint(exchange) : text(405, "POST a request of C2SP tlog-witness here\n");
-}
+            boolean allowed = witness.attestor().isRateLimited(path)
+                    ? tryAcquire(caller)
+                    : requestLimiter.tryAcquire(WitnessRateLimiter.network(caller) + (post ? " write" : " read"));
+            if (!allowed) {
+                exchange.getResponseHeaders().set("Retry-After", "1");
+                return text(TOO_MANY_REQUESTS, "too many requests; retry in a second\n");
+            }
+            if (path.equals("/add-checkpoint")) {
+                return post ? addCheckpoint(exchange) : text(405, "POST a request of C2SP tlog-witness here\n");
+            }
             return exchange.getRequestMethod().equals("GET")
                     ? read(path).map(body -> text(200, body)).orElseGet(() -> text(404, "nothing here\n"))
                     : text(405, "only GET\n");

@@ -168,14 +168,15 @@ class WitnessServerTest {
         int status = 0;
         for (int i = 0; i < 5_000 && status != 429; i++) {
             try (Socket socket = new Socket("127.0.0.1", server.port())) {
-                socket.getOutputStream().write("POST /add-checkpoint HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
-                status = Integer.parseInt(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).split(" ")[1]);
+                socket.getOutputStream()
+                        .write("POST /add-checkpoint HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+                status = Integer.parseInt(
+                        new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).split(" ")[1]);
             }
         }
         assertThat(status).isEqualTo(429);
         assertThat(get("/witness.vkey").statusCode()).isEqualTo(200);
     }
-
 
     /**
      * The server responds as soon as the body exceeds the limit. The client stops there, because sending more could

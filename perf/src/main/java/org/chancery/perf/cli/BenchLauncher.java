@@ -1,6 +1,5 @@
 package org.chancery.perf.cli;
 
-import org.chancery.perf.hostile.HostileBench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +24,7 @@ import org.chancery.perf.gate.BacktestBench;
 import org.chancery.perf.gate.CommitGateBench;
 import org.chancery.perf.gate.RecordSizeBench;
 import org.chancery.perf.history.LinearizabilityBench;
+import org.chancery.perf.hostile.HostileBench;
 import org.chancery.perf.hosts.VirtualHosts;
 import org.chancery.perf.inbox.InboxBench;
 import org.chancery.perf.ledger.LedgerBench;
@@ -136,7 +136,6 @@ public final class BenchLauncher {
     int hostile(@Parameters(defaultValue = "10") int minutes) throws Exception {
         return reportTargets(HostileBench.run(keptDirectory("hostile"), Duration.ofMinutes(minutes)));
     }
-
 
     @Command
     void inbox(

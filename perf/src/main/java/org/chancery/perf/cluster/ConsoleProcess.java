@@ -16,8 +16,6 @@ import org.chancery.perf.faults.MultiProcessCluster;
 /** Runs the application in a separate process. Its output goes to a file next to the data directory. */
 public final class ConsoleProcess implements AutoCloseable {
 
-    
-
     /** Long, because a new schema version builds its indexes first. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(20);
 
@@ -28,8 +26,8 @@ public final class ConsoleProcess implements AutoCloseable {
     private final Path output;
     private final Process process;
 
-    
-    public ConsoleProcess(Path jar, Path data, String origin, int heapMegabytes, List<String> jvmOptions) throws IOException {
+    public ConsoleProcess(Path jar, Path data, String origin, int heapMegabytes, List<String> jvmOptions)
+            throws IOException {
         output = data.resolveSibling("application.output");
         List<String> options = new ArrayList<>(jvmOptions);
         options.add("-Xmx" + heapMegabytes + "m");
@@ -41,10 +39,9 @@ public final class ConsoleProcess implements AutoCloseable {
         return "http://127.0.0.1:" + port;
     }
 
-public boolean isAlive() {
-return process.isAlive();
-}
-
+    public boolean isAlive() {
+        return process.isAlive();
+    }
 
     /** Waits until the readiness probe succeeds. */
     public void awaitReady() throws IOException, InterruptedException {

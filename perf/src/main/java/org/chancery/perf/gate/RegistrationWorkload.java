@@ -119,7 +119,7 @@ public final class RegistrationWorkload {
     }
 
     /** Returns the form input of an application. */
-public static Map<String, Object> application(long serial, String division) {
+    public static Map<String, Object> application(long serial, String division) {
         return Map.ofEntries(
                 Map.entry("companyName", "乌鲁木齐云杉" + serial + "软件有限公司"),
                 Map.entry("companyType", "limited"),

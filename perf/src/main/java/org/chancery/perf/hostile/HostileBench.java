@@ -1,33 +1,33 @@
 package org.chancery.perf.hostile;
 
-import java.time.Duration;
-import java.util.Map;
-import java.net.Socket;
-import java.util.ArrayDeque;
-import java.nio.file.Path;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
-import java.util.List;
-import org.chancery.perf.MachineInfo;
-import java.util.stream.IntStream;
-import org.chancery.perf.gate.RegistrationWorkload;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
-import org.chancery.perf.Timing;
-import java.util.Random;
-import org.chancery.perf.cluster.ConsoleProcess;
-import org.chancery.engine.json.JsonCodec;
-import java.util.ArrayList;
-import java.io.IOException;
-import java.util.Deque;
-import java.net.URI;
-import java.util.DoubleSummaryStatistics;
 import static org.chancery.perf.hostile.MalformedRequestGenerator.pick;
 import static org.chancery.perf.hostile.RawHttpClient.FORM;
 import static org.chancery.perf.hostile.RawHttpClient.JSON;
 
-import java.util.concurrent.ConcurrentSkipListMap;
-import org.chancery.perf.hostile.RawHttpClient.Response;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.perf.MachineInfo;
+import org.chancery.perf.Timing;
+import org.chancery.perf.cluster.ConsoleProcess;
+import org.chancery.perf.gate.RegistrationWorkload;
+import org.chancery.perf.hostile.RawHttpClient.Response;
+import org.chancery.processes.registration.BusinessRegistrationBundle;
 
 /**
  * Attacks a node with a 600 MB heap from many loopback addresses, while normal users complete business registrations.
@@ -65,7 +65,12 @@ public final class HostileBench {
     public static List<String> run(Path directory, Duration duration) throws IOException, InterruptedException {
         System.out.println(MachineInfo.describe(directory));
         Path jar = Path.of(System.getProperty("chancery.bench.application"));
-        try (ConsoleProcess node = new ConsoleProcess(jar, directory.resolve("data"), "bench.example/hostile", HEAP_MEGABYTES, List.of("-Dchancery.city.enabled=true"))) {
+        try (ConsoleProcess node = new ConsoleProcess(
+                jar,
+                directory.resolve("data"),
+                "bench.example/hostile",
+                HEAP_MEGABYTES,
+                List.of("-Dchancery.city.enabled=true"))) {
             node.awaitReady();
             return new HostileBench(URI.create(node.baseUrl()).getPort()).measure(node, duration);
         }
@@ -73,7 +78,8 @@ public final class HostileBench {
 
     private List<String> measure(ConsoleProcess node, Duration duration) throws IOException, InterruptedException {
         RawHttpClient monitor = client("monitor", "127.0.0.1");
-        MalformedRequestGenerator malformed = new MalformedRequestGenerator(monitor.get("/api/openapi.json").json());
+        MalformedRequestGenerator malformed =
+                new MalformedRequestGenerator(monitor.get("/api/openapi.json").json());
         completeCase(0);
         JsonNode term = monitor.get("/api/ledger/status").json().required("term");
         long heap = node.heapMegabytes();
@@ -91,7 +97,8 @@ public final class HostileBench {
         stopAttacks();
         statuses.forEach((name, counts) -> System.out.printf("%-24s %s%n", name, counts));
         serverErrors.values().forEach(System.out::println);
-        System.out.printf("%d cases completed: mean %.1f s, slowest %.1f s; %d of %d operations reached%n",
+        System.out.printf(
+                "%d cases completed: mean %.1f s, slowest %.1f s; %d of %d operations reached%n",
                 seconds.getCount(), seconds.getAverage(), seconds.getMax(), malformed.reached(), malformed.size());
         check(serverErrors.isEmpty(), "server errors, listed above");
         check(seconds.getMax() <= MAX_SECONDS_PER_CASE, "a case took more than a minute");
@@ -113,17 +120,37 @@ public final class HostileBench {
 
     private void startAttacks(MalformedRequestGenerator malformed) {
         attack("malformed, anonymous", 10, malformed::send);
-        attack("malformed, API account", 10, (client, round, random) -> malformed.send(client.as(pick(ATTACKERS, random)), round, random));
+        attack(
+                "malformed, API account",
+                10,
+                (client, round, random) -> malformed.send(client.as(pick(ATTACKERS, random)), round, random));
         attack("malformed, signed in", 100, (client, round, random) -> {
             signIn(client, "admin");
             client.get("/?v-r=init&location=");
             IntStream.range(0, malformed.size()).forEach(index -> malformed.send(client, index, random));
             Thread.sleep(5_000);
         });
-        attack("large bodies", 200, (client, round, random) -> (round % 4 == 0 ? client.as("hotline2") : client).flood(
-                pick(List.of("/api/shards", "/login", "/?v-r=uidl", "/engine-rest/message", "/sparql", "/checkpoint"), random),
-                pick(List.of(JSON, JSON, FORM, "multipart/form-data; boundary=b"), random), random.nextBoolean()));
-        attack("sessions, anonymous", 20, (client, round, random) -> openPage(client, "login", round % 50 == 0 ? 9_000_000 : pick(List.of(0, 0, 8_000, 60_000), random)));
+        attack(
+                "large bodies",
+                200,
+                (client, round, random) -> (round % 4 == 0 ? client.as("hotline2") : client)
+                        .flood(
+                                pick(
+                                        List.of(
+                                                "/api/shards",
+                                                "/login",
+                                                "/?v-r=uidl",
+                                                "/engine-rest/message",
+                                                "/sparql",
+                                                "/checkpoint"),
+                                        random),
+                                pick(List.of(JSON, JSON, FORM, "multipart/form-data; boundary=b"), random),
+                                random.nextBoolean()));
+        attack(
+                "sessions, anonymous",
+                20,
+                (client, round, random) -> openPage(
+                        client, "login", round % 50 == 0 ? 9_000_000 : pick(List.of(0, 0, 8_000, 60_000), random)));
         attack("sessions, signed in", 100, (client, round, random) -> {
             signIn(client, pick(List.of("hotline", "inspector", "environment"), random));
             for (int page = 0; page < 60; page++) {
@@ -171,9 +198,17 @@ public final class HostileBench {
     /** Starts a request that never ends or whose responses are never read, and sends a byte on an older connection. */
     private void holdConnection(RawHttpClient client, Random random) throws IOException {
         String post = " HTTP/1.1\r\nHost: a\r\nContent-Type: " + FORM + "\r\nContent-Length: 60000\r\n\r\n";
-        slowConnections.add(client.open(random.nextInt(200) == 0
-                ? "GET /console/verify.js HTTP/1.1\r\nHost: a\r\n\r\n".repeat(90)
-                : pick(List.of("", "GET /", "GET / HTTP/1.1\r\nA: ", "POST /login" + post, "POST /api/shards" + post), random)));
+        slowConnections.add(client.open(
+                random.nextInt(200) == 0
+                        ? "GET /console/verify.js HTTP/1.1\r\nHost: a\r\n\r\n".repeat(90)
+                        : pick(
+                                List.of(
+                                        "",
+                                        "GET /",
+                                        "GET / HTTP/1.1\r\nA: ",
+                                        "POST /login" + post,
+                                        "POST /api/shards" + post),
+                                random)));
         if (slowConnections.size() > SLOW_CONNECTIONS) {
             slowConnections.remove().close();
         }
@@ -194,7 +229,8 @@ public final class HostileBench {
         return client.send("POST", "/?v-r=uidl&v-uiId=" + page.path("v-uiId"), JSON, """
                 {"csrfToken":%s,"syncId":0,"clientId":0,"rpc":[{"type":"event","node":1,"event":"ui-navigate",
                 "data":{"route":"%s","query":"%s","appShellTitle":"","historyState":null,"trigger":""}}]}
-                """.formatted(page.at("/uidl/Vaadin-Security-Key"), route, "key=value&".repeat(queryBytes / 10)));
+                """.formatted(
+                        page.at("/uidl/Vaadin-Security-Key"), route, "key=value&".repeat(queryBytes / 10)));
     }
 
     /** Loads the login page, then takes a case through all departments. The address is not exempt from any limit. */
@@ -203,23 +239,36 @@ public final class HostileBench {
         if (!openPage(user, "login", 0).body().contains("vaadin-login-form")) {
             throw new IOException("the login page did not load");
         }
-        String number = call(user.as("founder"), "process-definition/key/" + BusinessRegistrationBundle.KEY + "/start",
-                variables(RegistrationWorkload.application(serial, RegistrationWorkload.DIVISION))).path("businessKey").asText();
+        String number = call(
+                        user.as("founder"),
+                        "process-definition/key/" + BusinessRegistrationBundle.KEY + "/start",
+                        variables(RegistrationWorkload.application(serial, RegistrationWorkload.DIVISION)))
+                .path("businessKey")
+                .asText();
         for (int step = 0; step < CLERKS.size(); step++) {
-            Map<String, String> query = Map.of("processInstanceBusinessKey", number, "candidateGroup", GROUPS.get(step));
-            String task = "task/" + call(user.as("auditor"), "task", query).at("/0/id").asText();
+            Map<String, String> query =
+                    Map.of("processInstanceBusinessKey", number, "candidateGroup", GROUPS.get(step));
+            String task = "task/"
+                    + call(user.as("auditor"), "task", query).at("/0/id").asText();
             call(user.as(CLERKS.get(step)), task + "/claim", Map.of());
-            call(user, task + "/complete", variables(RegistrationWorkload.taskInputs(serial).get(step)));
+            call(
+                    user,
+                    task + "/complete",
+                    variables(RegistrationWorkload.taskInputs(serial).get(step)));
             Thread.sleep(1_000);
         }
     }
 
     private static Map<String, Object> variables(Map<String, Object> values) {
-        return Map.of("variables", values.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> Map.of("value", entry.getValue()))));
+        return Map.of(
+                "variables",
+                values.entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, entry -> Map.of("value", entry.getValue()))));
     }
 
     /** Retries only after a 503. */
-    private static JsonNode call(RawHttpClient user, String path, Object body) throws IOException, InterruptedException {
+    private static JsonNode call(RawHttpClient user, String path, Object body)
+            throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             Response response = user.send("POST", "/engine-rest/" + path, JSON, JsonCodec.write(body));
             if (response.status() / 100 == 2) {
@@ -235,7 +284,8 @@ public final class HostileBench {
     private RawHttpClient client(String name, String source) {
         return new RawHttpClient(port, source, (request, response) -> {
             count(name, response.status());
-            if (response.status() >= 500 && !(response.status() == 503 && response.head().contains("Retry-After:"))) {
+            if (response.status() >= 500
+                    && !(response.status() == 503 && response.head().contains("Retry-After:"))) {
                 serverErrors.putIfAbsent("%.32s".formatted(request), response.status() + " for " + request);
             }
         });

@@ -1,34 +1,74 @@
 package org.chancery.perf.hostile;
 
-import java.util.Random;
-import java.util.ArrayList;
-import java.util.StringJoiner;
-import java.util.Locale;
-import java.util.stream.Stream;
-import java.net.URLEncoder;
-import java.util.regex.Pattern;
-import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.processes.registration.BusinessRegistrationBundle;
 
 /** Sends malformed input to each operation of the OpenAPI description in turn, and to paths that it leaves out. */
 final class MalformedRequestGenerator {
 
     /** None is a valid name, so an administrator's request creates nothing. */
-    private static final List<String> VALUES = List.of("-1", "0", "99999999999999999999", "9223372036854775807", "1e999", "NaN", "' OR 1=1",
-            "${7*7}", "<b>", "名😀", "\0", "(".repeat(500), "X".repeat(900), "urn:ngsi-ld:X:1", "+999999999-12-31T23:59:59Z", " ", "[[", ",");
+    private static final List<String> VALUES = List.of(
+            "-1",
+            "0",
+            "99999999999999999999",
+            "9223372036854775807",
+            "1e999",
+            "NaN",
+            "' OR 1=1",
+            "${7*7}",
+            "<b>",
+            "名😀",
+            "\0",
+            "(".repeat(500),
+            "X".repeat(900),
+            "urn:ngsi-ld:X:1",
+            "+999999999-12-31T23:59:59Z",
+            " ",
+            "[[",
+            ",");
 
-    private static final List<String> JSON_VALUES = List.of("null", "[]", "{}", "[null]", "[{}]", "-1", "1e999999999", "true", "\"\"",
-            "\"\\u0000\\ud800\"", "{\"a\":null}", "{\"a\":{\"value\":[],\"type\":\"Date\"}}", "{\"registeredCapital\":{\"value\":\"1e999999999\"},\"staffExpected\":{\"value\":1e999999999}}", "[".repeat(5_000), "{", "");
+    private static final List<String> JSON_VALUES = List.of(
+            "null",
+            "[]",
+            "{}",
+            "[null]",
+            "[{}]",
+            "-1",
+            "1e999999999",
+            "true",
+            "\"\"",
+            "\"\\u0000\\ud800\"",
+            "{\"a\":null}",
+            "{\"a\":{\"value\":[],\"type\":\"Date\"}}",
+            "{\"registeredCapital\":{\"value\":\"1e999999999\"},\"staffExpected\":{\"value\":1e999999999}}",
+            "[".repeat(5_000),
+            "{",
+            "");
 
-    private static final List<String> TYPES = List.of("application/ld+json", "application/json;charset=x", "a", "*/*", RawHttpClient.FORM,
-            "multipart/form-data", "multipart/form-data; boundary=b", "application/sparql-query");
+    private static final List<String> TYPES = List.of(
+            "application/ld+json",
+            "application/json;charset=x",
+            "a",
+            "*/*",
+            RawHttpClient.FORM,
+            "multipart/form-data",
+            "multipart/form-data; boundary=b",
+            "application/sparql-query");
 
-    private static final List<String> HEADERS = List.of("Accept", "Accept-Language", "Link", "Range", "Idempotency-Key", "Chancery-After", "If-Modified-Since");
+    private static final List<String> HEADERS = List.of(
+            "Accept", "Accept-Language", "Link", "Range", "Idempotency-Key", "Chancery-After", "If-Modified-Since");
 
     /** Method, path, and the names of parameters or members. */
     private static final String OTHER_OPERATIONS = """
@@ -66,23 +106,31 @@ final class MalformedRequestGenerator {
     private final Set<Operation> reached = ConcurrentHashMap.newKeySet();
 
     MalformedRequestGenerator(JsonNode description) {
-        description.path("paths").forEachEntry((path, item) -> item.forEachEntry((method, operation) -> {
-            if (operation.has("responses")) {
-                List<String> names = new ArrayList<>(List.of("id", "type", "@context"));
-                collectNames(description, operation.path("parameters"), names);
-                collectNames(description, operation.path("requestBody"), names);
-                operations.add(new Operation(method.toUpperCase(Locale.ROOT), path, names));
-            }
-        }));
-        OTHER_OPERATIONS.lines().map(line -> List.of(line.split(" ")))
-                .forEach(words -> operations.add(new Operation(words.get(0), words.get(1), words.subList(2, words.size()))));
+        description
+                .path("paths")
+                .forEachEntry((path, item) -> item.forEachEntry((method, operation) -> {
+                    if (operation.has("responses")) {
+                        List<String> names = new ArrayList<>(List.of("id", "type", "@context"));
+                        collectNames(description, operation.path("parameters"), names);
+                        collectNames(description, operation.path("requestBody"), names);
+                        operations.add(new Operation(method.toUpperCase(Locale.ROOT), path, names));
+                    }
+                }));
+        OTHER_OPERATIONS
+                .lines()
+                .map(line -> List.of(line.split(" ")))
+                .forEach(words ->
+                        operations.add(new Operation(words.get(0), words.get(1), words.subList(2, words.size()))));
     }
 
     private static void collectNames(JsonNode description, JsonNode node, List<String> names) {
-        Stream.concat(Stream.of(node), node.findValuesAsText("$ref").stream().map(reference -> description.at(reference.substring(1))))
+        Stream.concat(
+                        Stream.of(node),
+                        node.findValuesAsText("$ref").stream().map(reference -> description.at(reference.substring(1))))
                 .forEach(part -> {
                     names.addAll(part.findValuesAsText("name"));
-                    part.findValues("properties").forEach(members -> members.fieldNames().forEachRemaining(names::add));
+                    part.findValues("properties")
+                            .forEach(members -> members.fieldNames().forEachRemaining(names::add));
                 });
     }
 
@@ -108,9 +156,13 @@ final class MalformedRequestGenerator {
         }
         boolean read = operation.method.equals("GET");
         String body = random.nextInt(3) == 0 ? pick(JSON_VALUES, random) : members.toString();
-        int status = client.send(operation.method, read || random.nextBoolean() ? path + query : path,
-                random.nextInt(5) == 0 ? pick(TYPES, random) : RawHttpClient.JSON, read ? "" : body,
-                random.nextInt(4) == 0 ? pick(HEADERS, random) + ": " + pick(VALUES, random) : "Accept: */*").status();
+        int status = client.send(
+                        operation.method,
+                        read || random.nextBoolean() ? path + query : path,
+                        random.nextInt(5) == 0 ? pick(TYPES, random) : RawHttpClient.JSON,
+                        read ? "" : body,
+                        random.nextInt(4) == 0 ? pick(HEADERS, random) + ": " + pick(VALUES, random) : "Accept: */*")
+                .status();
         if (!Set.of(0, 401, 429, 503).contains(status)) {
             reached.add(operation);
         }

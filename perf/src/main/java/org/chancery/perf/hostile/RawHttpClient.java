@@ -1,20 +1,20 @@
 package org.chancery.perf.hostile;
 
-import java.util.function.BiConsumer;
-import java.util.Map;
-import java.io.ByteArrayOutputStream;
-import java.net.Socket;
-import java.net.InetSocketAddress;
-import org.chancery.engine.json.JsonCodec;
-import java.io.IOException;
-import java.util.HashMap;
-import java.util.stream.Stream;
-import java.util.Base64;
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.json.JsonCodec;
 
 /** An HTTP client with its own source address and cookies, which also sends invalid requests. Not thread-safe. */
 final class RawHttpClient {
@@ -49,7 +49,8 @@ final class RawHttpClient {
 
     /** Sends a demo user's Basic credentials from now on. */
     RawHttpClient as(String user) {
-        authorization = "Authorization: Basic " + Base64.getEncoder().encodeToString((user + ":" + PASSWORD).getBytes(UTF_8)) + "\r\n";
+        authorization = "Authorization: Basic "
+                + Base64.getEncoder().encodeToString((user + ":" + PASSWORD).getBytes(UTF_8)) + "\r\n";
         return this;
     }
 
@@ -74,8 +75,11 @@ final class RawHttpClient {
     void flood(String target, String type, boolean chunked) {
         String block = "[],".repeat(21_845) + " ";
         String length = chunked ? "Transfer-Encoding: chunked" : "Content-Length: " + 800 * block.length();
-        exchange("POST " + target + " HTTP/1.1", "Content-Type: " + type + "\r\n" + length + "\r\n",
-                (chunked ? "10000\r\n" + block + "\r\n" : block).getBytes(UTF_8), 800);
+        exchange(
+                "POST " + target + " HTTP/1.1",
+                "Content-Type: " + type + "\r\n" + length + "\r\n",
+                (chunked ? "10000\r\n" + block + "\r\n" : block).getBytes(UTF_8),
+                800);
     }
 
     /** Connects and sends the start of a request. */
@@ -96,7 +100,8 @@ final class RawHttpClient {
     private Response exchange(String line, String headers, byte[] block, int times) {
         String cookie = cookies.entrySet().stream().map(Object::toString).collect(Collectors.joining("; "));
         ByteArrayOutputStream received = new ByteArrayOutputStream();
-        try (Socket socket = open(line + "\r\nHost: 127.0.0.1:" + port + "\r\nConnection: close\r\nCookie: " + cookie + "\r\n" + authorization + headers + "\r\n")) {
+        try (Socket socket = open(line + "\r\nHost: 127.0.0.1:" + port + "\r\nConnection: close\r\nCookie: " + cookie
+                + "\r\n" + authorization + headers + "\r\n")) {
             try {
                 for (int i = 0; i < times; i++) {
                     socket.getOutputStream().write(block);
@@ -108,9 +113,17 @@ final class RawHttpClient {
             // what arrived before the disconnection is still evaluated
         }
         String[] parts = received.toString(UTF_8).split("\r\n\r\n", 2);
-        Response response = parts.length < 2 ? new Response(0, "", "") : new Response(Integer.parseInt(parts[0].substring(9, 12)), parts[0], parts[1]);
+        Response response = parts.length < 2
+                ? new Response(0, "", "")
+                : new Response(Integer.parseInt(parts[0].substring(9, 12)), parts[0], parts[1]);
         COOKIE.matcher(response.head).results().forEach(set -> cookies.put(set.group(1), set.group(2)));
-        observer.accept("%.200s %.150s %s".formatted(line, headers.replace("\r\n", " | "), new String(block, 0, Math.min(block.length, 100), UTF_8)), response);
+        observer.accept(
+                "%.200s %.150s %s"
+                        .formatted(
+                                line,
+                                headers.replace("\r\n", " | "),
+                                new String(block, 0, Math.min(block.length, 100), UTF_8)),
+                response);
         return response;
     }
 }

@@ -1,6 +1,5 @@
 package org.chancery.perf.inbox;
 
-import org.chancery.perf.cluster.ConsoleProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.ChildProcesses;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.cluster.ApplicationNodeLauncher;
+import org.chancery.perf.cluster.ConsoleProcess;
 import org.chancery.perf.faults.ChildJvms;
 
 /**
@@ -26,7 +26,7 @@ import org.chancery.perf.faults.ChildJvms;
  */
 public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
 
-static final int HEAP_MEGABYTES = 2_048;
+    static final int HEAP_MEGABYTES = 2_048;
 
     /** With fewer open tasks, the clerks would run out of work. */
     private static final int OPEN_PER_SECOND = 10;

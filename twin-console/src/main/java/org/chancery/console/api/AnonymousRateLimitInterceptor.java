@@ -1,11 +1,11 @@
 package org.chancery.console.api;
 
-import org.chancery.console.security.ClientNetwork;
-import org.chancery.http.RequestRateLimiter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.security.ClientNetwork;
+import org.chancery.http.RequestRateLimiter;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;

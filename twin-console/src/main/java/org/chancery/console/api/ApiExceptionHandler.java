@@ -1,8 +1,7 @@
 package org.chancery.console.api;
 
-import org.springframework.http.converter.HttpMessageNotReadableException;
-import org.apache.tomcat.util.http.InvalidParameterException;
 import java.util.Locale;
+import org.apache.tomcat.util.http.InvalidParameterException;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.EngineException;
@@ -13,6 +12,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
+import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
@@ -101,11 +101,10 @@ class ApiExceptionHandler {
                 .body(problem);
     }
 
-@ExceptionHandler({InvalidParameterException.class, HttpMessageNotReadableException.class})
-ResponseEntity<ProblemDetail> handleMalformed(Locale locale) {
-return problemResponse(HttpStatus.BAD_REQUEST, texts.getTranslation("api.malformed", locale), "malformed");
-}
-
+    @ExceptionHandler({InvalidParameterException.class, HttpMessageNotReadableException.class})
+    ResponseEntity<ProblemDetail> handleMalformed(Locale locale) {
+        return problemResponse(HttpStatus.BAD_REQUEST, texts.getTranslation("api.malformed", locale), "malformed");
+    }
 
     private ResponseEntity<ProblemDetail> unavailable(Locale locale) {
         return problemResponse(

@@ -1,8 +1,8 @@
 package org.chancery.console.api;
 
-import jakarta.annotation.security.PermitAll;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.PermitAll;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

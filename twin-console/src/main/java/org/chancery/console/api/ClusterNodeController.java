@@ -1,7 +1,7 @@
 package org.chancery.console.api;
 
-import jakarta.annotation.security.RolesAllowed;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Map;
 import org.chancery.console.account.CurrentUser;

@@ -1,20 +1,20 @@
 package org.chancery.console.api;
 
-import org.chancery.console.shell.MessageBundles;
-import jakarta.servlet.http.HttpServletResponse;
-import org.chancery.console.security.ApiAuthenticationEntryPoint;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
-import org.springframework.security.web.SecurityFilterChain;
-import org.springframework.context.annotation.Bean;
-import java.io.IOException;
-import jakarta.servlet.http.HttpServletRequest;
-import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.security.web.DefaultSecurityFilterChain;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.RequestDispatcher;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.chancery.console.security.ApiAuthenticationEntryPoint;
+import org.chancery.console.shell.MessageBundles;
 import org.springframework.boot.webmvc.error.ErrorController;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.annotation.Order;
+import org.springframework.security.web.DefaultSecurityFilterChain;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
 
 /** Explains errors that no endpoint has handled, and keeps their status. */
 @RestController

@@ -1,22 +1,22 @@
 package org.chancery.console.api;
 
-import jakarta.annotation.security.RolesAllowed;
-import jakarta.annotation.security.PermitAll;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
-import java.util.stream.Stream;
-import java.util.Optional;
 import jakarta.annotation.security.DenyAll;
-import java.lang.reflect.AnnotatedElement;
-import java.util.Map;
-import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
-import jakarta.servlet.http.HttpServletResponse;
-import org.springframework.web.servlet.HandlerInterceptor;
-import java.util.List;
-import org.chancery.engine.EngineException;
-import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.lang.reflect.AnnotatedElement;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
 import org.springframework.stereotype.Component;
 import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
  * Checks the caller's role before a controller's arguments are parsed. Like a view, each controller or method declares
@@ -38,21 +38,24 @@ class ControllerAccessInterceptor implements HandlerInterceptor, WebMvcConfigure
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
         if (handler instanceof HandlerMethod method
                 && LIBRARIES.stream().noneMatch(method.getBeanType().getName()::startsWith)
-                && !decide(method.getMethod(), request).or(() -> decide(method.getBeanType(), request)).orElse(false)) {
+                && !decide(method.getMethod(), request)
+                        .or(() -> decide(method.getBeanType(), request))
+                        .orElse(false)) {
             throw new EngineException.NotPermitted("rest.role", Map.of());
         }
         return true;
     }
 
-
-/** Returns empty if nothing is declared. Vaadin's own checker accepts only public methods. */
-private static Optional<Boolean> decide(AnnotatedElement target, HttpServletRequest request) {
-if (target.isAnnotationPresent(DenyAll.class)) {
-return Optional.of(false);
-}
-return Optional.ofNullable(target.getAnnotation(RolesAllowed.class))
-.map(roles -> Stream.of(roles.value()).anyMatch(request::isUserInRole))
-.or(() -> Optional.ofNullable(target.getAnnotation(PermitAll.class)).map(any -> request.getUserPrincipal() != null))
-.or(() -> Optional.ofNullable(target.getAnnotation(AnonymousAllowed.class)).map(any -> true));
-}
+    /** Returns empty if nothing is declared. Vaadin's own checker accepts only public methods. */
+    private static Optional<Boolean> decide(AnnotatedElement target, HttpServletRequest request) {
+        if (target.isAnnotationPresent(DenyAll.class)) {
+            return Optional.of(false);
+        }
+        return Optional.ofNullable(target.getAnnotation(RolesAllowed.class))
+                .map(roles -> Stream.of(roles.value()).anyMatch(request::isUserInRole))
+                .or(() -> Optional.ofNullable(target.getAnnotation(PermitAll.class))
+                        .map(any -> request.getUserPrincipal() != null))
+                .or(() -> Optional.ofNullable(target.getAnnotation(AnonymousAllowed.class))
+                        .map(any -> true));
+    }
 }

@@ -1,15 +1,14 @@
 package org.chancery.console.api;
 
-import jakarta.annotation.security.RolesAllowed;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.Ledger;
@@ -100,7 +99,7 @@ class SideLedgerController {
     @RolesAllowed({"ADMINISTRATOR", "AUDITOR"})
     @GetMapping("/api/ledgers")
     List<LedgerSummary> list() {
-        CurrentUser.actor().requireRole("role-required", Actor.Role.ADMINISTRATOR, Actor.Role.AUDITOR);
+
         return sideLedgers().all().entrySet().stream()
                 .map(one -> toSummary(one.getKey(), one.getValue()))
                 .toList();

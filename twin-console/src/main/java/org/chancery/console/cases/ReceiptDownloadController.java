@@ -1,7 +1,6 @@
 package org.chancery.console.cases;
 
 import jakarta.annotation.security.PermitAll;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.chancery.audit.CaseProofPage;
 import org.chancery.console.account.CurrentUser;

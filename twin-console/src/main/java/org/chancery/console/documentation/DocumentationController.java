@@ -1,7 +1,7 @@
 package org.chancery.console.documentation;
 
-import jakarta.servlet.http.HttpServletResponse;
 import jakarta.annotation.security.PermitAll;
+import jakarta.servlet.http.HttpServletResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.concurrent.Semaphore;
@@ -46,7 +46,10 @@ class DocumentationController {
 
     @GetMapping("/documentation/{named}.{format:html|pdf}")
     ResponseEntity<byte[]> documentation(
-            @PathVariable String named, @PathVariable String format, @RequestParam(defaultValue = "zh") String language, HttpServletResponse response)
+            @PathVariable String named,
+            @PathVariable String format,
+            @RequestParam(defaultValue = "zh") String language,
+            HttpServletResponse response)
             throws InterruptedException {
         Actor actor = CurrentUser.actor();
         DraftService drafts = engine.service(DraftService.class);
@@ -92,8 +95,13 @@ class DocumentationController {
 
     /** The text is escaped; as a second defence, the content security policy blocks all scripts and requests. */
     private static ResponseEntity<byte[]> html(ServiceManual manual, HttpServletResponse response) {
- response.setHeader("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none';" + " frame-ancestors 'none'");
- return ResponseEntity.ok().contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8)).body(manual.toHtml().getBytes(StandardCharsets.UTF_8));
+        response.setHeader(
+                "Content-Security-Policy",
+                "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none';"
+                        + " frame-ancestors 'none'");
+        return ResponseEntity.ok()
+                .contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8))
+                .body(manual.toHtml().getBytes(StandardCharsets.UTF_8));
     }
 
     private ResponseEntity<byte[]> errorResponse(DocumentationException error, Locale locale) {

@@ -1,36 +1,36 @@
 package org.chancery.console.limits;
 
-import org.chancery.console.shell.MessageBundles;
-import org.springframework.http.HttpHeaders;
-import org.chancery.console.security.ApiAuthenticationEntryPoint;
-import java.nio.charset.StandardCharsets;
-import org.chancery.console.security.ClientNetwork;
-import java.util.ArrayList;
-import org.springframework.security.core.context.SecurityContext;
-import org.springframework.security.web.context.HttpSessionSecurityContextRepository;
-import java.util.function.IntSupplier;
-import java.util.Collections;
-import org.springframework.security.core.Authentication;
-import jakarta.servlet.ServletException;
-import java.util.Map;
 import jakarta.servlet.FilterChain;
-import java.util.stream.Collectors;
-import org.springframework.web.filter.OncePerRequestFilter;
-import java.util.List;
-import java.util.HashMap;
-import java.io.IOException;
+import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
-import java.util.LinkedHashMap;
-import java.util.Comparator;
-import jakarta.servlet.http.HttpSession;
 import jakarta.servlet.http.HttpServletResponse;
-import org.chancery.console.security.LoginSessionRegistry;
-import org.chancery.http.HttpLimitProperties;
-import org.chancery.http.RequestBodyFilter;
+import jakarta.servlet.http.HttpSession;
 import jakarta.servlet.http.HttpSessionEvent;
 import jakarta.servlet.http.HttpSessionListener;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import org.chancery.console.security.ApiAuthenticationEntryPoint;
+import org.chancery.console.security.ClientNetwork;
+import org.chancery.console.security.LoginSessionRegistry;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.http.HttpLimitProperties;
+import org.chancery.http.RequestBodyFilter;
 import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.SecurityContext;
+import org.springframework.security.web.context.HttpSessionSecurityContextRepository;
 import org.springframework.stereotype.Component;
+import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Keeps the estimated heap of all sessions within two budgets, one for anonymous and one for signed-in users. Beyond a
@@ -87,11 +87,13 @@ final class SessionLimitFilter extends OncePerRequestFilter implements HttpSessi
                 .distinct()
                 .flatMap(name -> Collections.list(request.getHeaders(name)).stream())
                 .collect(Collectors.joining(",", request.getRequestURI() + request.getQueryString(), ""));
-        long heap = RequestBodyFilter.parsedHeap(request) + RequestBodyFilter.estimateHeap(headers.getBytes(StandardCharsets.UTF_8));
+        long heap = RequestBodyFilter.parsedHeap(request)
+                + RequestBodyFilter.estimateHeap(headers.getBytes(StandardCharsets.UTF_8));
         long input = heap > ORDINARY_INPUT_HEAP ? heap : 0;
         try {
             int pages = session.getAttribute(PAGES) instanceof IntSupplier count ? count.getAsInt() : 0;
-            if (session.getAttribute(HttpSessionSecurityContextRepository.SPRING_SECURITY_CONTEXT_KEY) instanceof SecurityContext context
+            if (session.getAttribute(HttpSessionSecurityContextRepository.SPRING_SECURITY_CONTEXT_KEY)
+                            instanceof SecurityContext context
                     && context.getAuthentication() instanceof Authentication user) {
                 return signedIn.update(session, user.getName(), pages, input + anonymous.remove(session));
             }
@@ -133,7 +135,9 @@ final class SessionLimitFilter extends OncePerRequestFilter implements HttpSessi
             free -= heap;
             List<HttpSession> evicted = new ArrayList<>();
             while (free < 0) {
-                evicted.add(Collections.max(sessions.values(), Comparator.comparing(usage -> heapByOwner.get(usage.owner))).session);
+                evicted.add(
+                        Collections.max(sessions.values(), Comparator.comparing(usage -> heapByOwner.get(usage.owner)))
+                                .session);
                 remove(evicted.getLast());
             }
             return evicted;

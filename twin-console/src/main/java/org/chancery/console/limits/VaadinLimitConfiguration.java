@@ -1,20 +1,20 @@
 package org.chancery.console.limits;
 
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.server.VaadinServiceInitListener;
+import com.vaadin.flow.server.VaadinServlet;
 import java.util.Comparator;
 import java.util.List;
-import org.chancery.http.HttpLimitProperties;
-import com.vaadin.flow.server.VaadinServiceInitListener;
-import org.springframework.context.annotation.Bean;
-import com.vaadin.flow.component.UI;
-import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import java.util.function.IntSupplier;
-import org.springframework.context.annotation.Configuration;
-import com.vaadin.flow.server.VaadinServlet;
 import org.atmosphere.cpr.ApplicationConfig;
 import org.atmosphere.cpr.AtmosphereRequest;
 import org.atmosphere.websocket.WebSocket;
 import org.atmosphere.websocket.protocol.SimpleHttpProtocol;
+import org.chancery.http.HttpLimitProperties;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.web.servlet.ServletRegistrationBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
 /**
  * Limits the pages of a session, and makes push connections one-way. Browsers send their events as HTTP requests.
@@ -43,7 +43,8 @@ class VaadinLimitConfiguration {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessBeforeInitialization(Object bean, String name) {
-                if (bean instanceof ServletRegistrationBean<?> servlet && servlet.getServlet() instanceof VaadinServlet) {
+                if (bean instanceof ServletRegistrationBean<?> servlet
+                        && servlet.getServlet() instanceof VaadinServlet) {
                     servlet.addInitParameter(ApplicationConfig.WEBSOCKET_PROTOCOL, OneWayProtocol.class.getName());
                     // a browser that stops reading blocks the thread that updates all pages
                     servlet.addInitParameter(ApplicationConfig.WEBSOCKET_WRITE_TIMEOUT, "10000");

@@ -89,9 +89,16 @@ public final class ApiAuthenticationEntryPoint implements AuthenticationEntryPoi
         response.getWriter().write(JSON.writeValueAsString(body));
     }
 
-
     /** Rejects a request with the text {@code api.CODE}. */
-    public static void reject(HttpServletRequest request, HttpServletResponse response, MessageBundles texts, int status, String code, Object... arguments) throws IOException {
-        writeProblem(request, response, status, code, texts.getTranslation("api." + code, request.getLocale(), arguments));
+    public static void reject(
+            HttpServletRequest request,
+            HttpServletResponse response,
+            MessageBundles texts,
+            int status,
+            String code,
+            Object... arguments)
+            throws IOException {
+        writeProblem(
+                request, response, status, code, texts.getTranslation("api." + code, request.getLocale(), arguments));
     }
 }

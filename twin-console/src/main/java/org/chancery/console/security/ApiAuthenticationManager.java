@@ -29,14 +29,16 @@ record ApiAuthenticationManager(
         implements AuthenticationManager {
 
     private static final String BEARER = "Bearer ";
-    private static final Pattern ADMIN_PATHS = Pattern.compile("/api/(users|nodes|shards|ledgers)(/.*)?", Pattern.DOTALL);
-    private static final Pattern WORKER_PATHS =
-            Pattern.compile("/engine-rest/engine|/engine-rest(/engine/[^/]+)?/(external-task|message|signal|version)(/.*)?");
+    private static final Pattern ADMIN_PATHS =
+            Pattern.compile("/api/(users|nodes|shards|ledgers)(/.*)?", Pattern.DOTALL);
+    private static final Pattern WORKER_PATHS = Pattern.compile(
+            "/engine-rest/engine|/engine-rest(/engine/[^/]+)?/(external-task|message|signal|version)(/.*)?");
 
     /** Operaton also accepts these queries as POST requests. */
-private static final Pattern QUERY_PATHS = Pattern.compile("/engine-rest/(history/[a-z-]+|task|process-instance|execution|job|external-task|variable-instance)(/count)?");
+    private static final Pattern QUERY_PATHS = Pattern.compile(
+            "/engine-rest/(history/[a-z-]+|task|process-instance|execution|job|external-task|variable-instance)(/count)?");
 
-/** Thrown if valid credentials do not allow the request. The message is the error code. */
+    /** Thrown if valid credentials do not allow the request. The message is the error code. */
     static final class InsufficientCredentialsException extends AuthenticationException {
 
         InsufficientCredentialsException(String code) {
@@ -52,7 +54,11 @@ private static final Pattern QUERY_PATHS = Pattern.compile("/engine-rest/(histor
                 case ADMIN -> administrative;
                 case WORKER -> WORKER_PATHS.matcher(path).matches();
                 case WRITE -> !administrative;
-                case READ -> !administrative && (method.equals("GET") || method.equals("HEAD") || QUERY_PATHS.matcher(path).matches() && method.equals("POST"));
+                case READ ->
+                    !administrative
+                            && (method.equals("GET")
+                                    || method.equals("HEAD")
+                                    || QUERY_PATHS.matcher(path).matches() && method.equals("POST"));
             };
         }
     }

@@ -1,10 +1,10 @@
 package org.chancery.console.security;
 
 import com.vaadin.flow.server.VaadinServiceInitListener;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
 /** Installs the protections that browsers enforce: the session cookie's prefix, and the policy of console pages. */
 @Configuration(proxyBeanMethods = false)

@@ -1,15 +1,16 @@
 package org.chancery.console.security;
 
-import org.springframework.web.filter.OncePerRequestFilter;
-import java.util.Set;
-import org.chancery.console.shell.MessageBundles;
-import jakarta.servlet.http.HttpServletResponse;
-import jakarta.servlet.FilterChain;
-import org.springframework.http.HttpHeaders;
 import com.vaadin.flow.shared.ApplicationConstants;
-import java.io.IOException;
+import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Set;
+import org.chancery.console.shell.MessageBundles;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.filter.OncePerRequestFilter;
+
 /**
  * Lets other sites link to the console and nothing else. This covers the requests that have no CSRF token: signing in,
  * which must work after the session of the login page has ended, and opening a page or its push connection.
@@ -37,10 +38,10 @@ final class ConsoleOriginFilter extends OncePerRequestFilter {
         }
     }
 
-
-/** Vaadin's client sends nothing over a push connection, and Vaadin fails on a page id that is not a number. */
-private static boolean isMalformed(HttpServletRequest request, boolean read, String type) {
-String page = request.getParameter(ApplicationConstants.UI_ID_PARAMETER);
-return !read && ApplicationConstants.REQUEST_TYPE_PUSH.equals(type) || page != null && !page.matches("\\d{1,9}");
-}
+    /** Vaadin's client sends nothing over a push connection, and Vaadin fails on a page id that is not a number. */
+    private static boolean isMalformed(HttpServletRequest request, boolean read, String type) {
+        String page = request.getParameter(ApplicationConstants.UI_ID_PARAMETER);
+        return !read && ApplicationConstants.REQUEST_TYPE_PUSH.equals(type)
+                || page != null && !page.matches("\\d{1,9}");
+    }
 }

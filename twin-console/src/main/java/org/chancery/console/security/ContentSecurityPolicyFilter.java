@@ -1,19 +1,20 @@
 package org.chancery.console.security;
 
-import org.springframework.web.filter.OncePerRequestFilter;
-import jakarta.servlet.ServletException;
-import jakarta.servlet.http.HttpServletResponse;
-import jakarta.servlet.FilterChain;
-import java.util.UUID;
-import java.io.IOException;
-import jakarta.servlet.http.HttpServletRequest;
 import com.vaadin.flow.server.communication.IndexHtmlResponse;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.UUID;
+import org.springframework.web.filter.OncePerRequestFilter;
 
 /** Gives every response a policy that allows nothing. Console pages and displayed documents replace it. */
 public final class ContentSecurityPolicyFilter extends OncePerRequestFilter {
 
     private static final String HEADER = "Content-Security-Policy";
-    private static final String STRICT = "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    private static final String STRICT =
+            "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     /** Vaadin's client evaluates the expressions that the server sends, and its components add inline styles. */
     private static final String PAGE = "default-src 'self'; script-src 'self' 'nonce-%s' 'unsafe-eval';"

@@ -65,28 +65,44 @@ class CredentialsPanel extends Section {
         authenticator.add(
                 secret.isEmpty()
                         ? confirmedAction("add-authenticator", "authenticator.add", form -> () -> showSetup(false))
-                        : removalPanel());
+                        : removalPanel(secret));
     }
 
     private void showSetup(boolean replace) {
         authenticator.removeAll();
         authenticator.add(new AuthenticatorSetupForm(account, secondFactor, errors, secret -> {
-                    if (replace) { accounts.removeAuthenticator(account.actor()); }
-accounts.addAuthenticator(account.actor(), secret);
+                    if (replace) {
+                        accounts.removeAuthenticator(account.actor());
+                    }
+                    accounts.addAuthenticator(account.actor(), secret);
                     showAuthenticator(secret);
                     feedback.show(MessageBanner.done(getTranslation("authenticator.added"), ""));
                 })
                 .focused());
     }
 
-    private DisclosurePanel removalPanel() {
-if (secondFactor.isRequiredByRole(account)) { // without an app, anyone with the password could set one up
-return confirmedAction("replace-authenticator", "authenticator.replace", form -> () -> showSetup(true)); }
-        return confirmedAction("remove-authenticator", "authenticator.remove", form -> () -> {
+    private DisclosurePanel removalPanel(String secret) {
+        if (secondFactor.isRequiredByRole(account)) { // without an app, anyone with the password could set one up
+            return confirmedAction(
+                    "replace-authenticator", "authenticator.replace", withCode(secret, () -> showSetup(true)));
+        }
+        return confirmedAction("remove-authenticator", "authenticator.remove", withCode(secret, () -> {
             accounts.removeAuthenticator(account.actor());
             showAuthenticator("");
             feedback.show(MessageBanner.done(getTranslation("authenticator.removed"), ""));
-        });
+        }));
+    }
+
+    /** Makes an action also need a code from the present app. */
+    private Function<SimpleForm, Runnable> withCode(String secret, Runnable action) {
+        return form -> {
+            LabelledField code =
+                    form.addField("code", LabelledField.code("present-code", getTranslation("authenticator.code"), ""));
+            return () -> {
+                secondFactor.verify(account.personId(), secret, code.value());
+                action.run();
+            };
+        };
     }
 
     /**

@@ -1,6 +1,7 @@
 package org.chancery.console.security;
 
 import static org.chancery.console.security.ApiAuthenticationEntryPoint.reject;
+
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

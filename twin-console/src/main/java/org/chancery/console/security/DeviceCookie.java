@@ -55,6 +55,6 @@ final class DeviceCookie extends WebAuthenticationDetails {
     }
 
     private static String name(HttpServletRequest request) {
-        return (request.isSecure() ? "__Host-" : "") + "chancery-device";
+        return HostCookieValve.cookieName("chancery-device", request);
     }
 }

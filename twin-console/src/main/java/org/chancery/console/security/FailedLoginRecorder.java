@@ -15,7 +15,9 @@ record FailedLoginRecorder(AccountStore accounts, LoginAuditBuffer journal) {
     /** Records a failure. Missing credentials and a busy node do not count as failures. */
     void record(AuthMethod method, AuthenticationException reason, HttpServletRequest request) {
         boolean blocked = reason instanceof PasswordAuthenticationProvider.BlockedException;
-        if (blocked || reason instanceof BadCredentialsException) {
+        if (blocked
+                || reason instanceof BadCredentialsException
+                || reason instanceof ApiAuthenticationManager.InsufficientCredentialsException) {
             String person = Optional.ofNullable(reason.getAuthenticationRequest())
                     .flatMap(attempt -> accounts.findByUsername(attempt.getName()))
                     .map(UserAccount::personId)

@@ -1,15 +1,15 @@
 package org.chancery.console.security;
 
 import jakarta.servlet.ServletException;
-import jakarta.servlet.http.HttpServletRequest;
-import org.springframework.web.util.WebUtils;
-import java.io.IOException;
 import jakarta.servlet.http.Cookie;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
 import org.apache.catalina.Context;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
 import org.apache.tomcat.util.http.Rfc6265CookieProcessor;
+import org.springframework.web.util.WebUtils;
 
 /**
  * Gives the session cookie the prefix {@code __Host-} on secure requests, so that neither a sibling domain nor a plain

@@ -74,7 +74,9 @@ public final class LoginSessionRegistry {
     /** Registers the session for which a ticket was issued. */
     void register(LoginTicket ticket, String person, String network, HttpSession session) {
         // otherwise, replaying one ticket would add entries without limit
-        localSessions.values().removeIf(local -> local.ticket().login().equals(ticket.login()) && isClosed(local.session()));
+        localSessions
+                .values()
+                .removeIf(local -> local.ticket().login().equals(ticket.login()) && isClosed(local.session()));
         localSessions.put(session.getId(), new LocalSession(ActiveLogin.of(ticket, person, network), ticket, session));
     }
 
@@ -133,7 +135,6 @@ public final class LoginSessionRegistry {
             // already invalidated by its last request or by the sweep
         }
     }
-
 
     private static boolean isClosed(HttpSession session) {
         try {

@@ -214,7 +214,10 @@ public final class LoginTicketFilter extends OncePerRequestFilter implements Log
     }
 
     private static ResponseCookie.ResponseCookieBuilder cookie(String name, String value, HttpServletRequest request) {
-        return ResponseCookie.from(HostCookieValve.cookieName(name, request), value).path("/").sameSite("Lax").secure(request.isSecure());
+        return ResponseCookie.from(HostCookieValve.cookieName(name, request), value)
+                .path("/")
+                .sameSite("Lax")
+                .secure(request.isSecure());
     }
 
     private static void addCookie(HttpServletResponse response, ResponseCookie.ResponseCookieBuilder cookie) {

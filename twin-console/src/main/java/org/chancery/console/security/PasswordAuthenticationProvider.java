@@ -136,7 +136,7 @@ public final class PasswordAuthenticationProvider implements AuthenticationProvi
     private UserAccount verify(String username, Optional<UserAccount> account, String password, String network) {
         throwIfBlocked(throttle.findBlock(username, network));
         boolean staff = account.filter(found -> !found.access().isCitizen()).isPresent();
-Semaphore permits = staff && throttle.isKnown(username, network) ? knownClientPermits : unknownClientPermits;
+        Semaphore permits = staff && throttle.isKnown(username, network) ? knownClientPermits : unknownClientPermits;
         acquire(permits);
         try {
             // Count first, so that parallel attempts cannot exceed the limit.

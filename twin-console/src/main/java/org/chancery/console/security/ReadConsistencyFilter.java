@@ -1,7 +1,7 @@
 package org.chancery.console.security;
 
-import java.util.concurrent.Semaphore;
 import static org.chancery.console.security.ApiAuthenticationEntryPoint.reject;
+
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -115,17 +116,19 @@ public final class ReadConsistencyFilter extends OncePerRequestFilter {
         long deadline = System.nanoTime() + timeout.toNanos();
         Map<String, Long> applied = appliedIndexes.get();
         if (covers(applied, required) || !waiters.tryAcquire()) {
- return applied;
- }
- try {
- while (!covers(applied, required) && System.nanoTime() < deadline && !Thread.currentThread().isInterrupted()) {
- LockSupport.parkNanos(POLL_INTERVAL.toNanos());
- applied = appliedIndexes.get();
- }
- return applied;
- } finally {
- waiters.release();
- }
+            return applied;
+        }
+        try {
+            while (!covers(applied, required)
+                    && System.nanoTime() < deadline
+                    && !Thread.currentThread().isInterrupted()) {
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+                applied = appliedIndexes.get();
+            }
+            return applied;
+        } finally {
+            waiters.release();
+        }
     }
 
     private static boolean covers(Map<String, Long> applied, Map<String, Long> required) {

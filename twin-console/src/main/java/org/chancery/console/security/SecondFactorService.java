@@ -55,10 +55,11 @@ public final class SecondFactorService {
 
     /** Returns whether the account's password alone is not enough, because of its roles or by the user's choice. */
     boolean isNeeded(UserAccount account) {
-        return !account.credentials().totpSecret().isEmpty()
-                || isRequiredByRole(account); }
+        return !account.credentials().totpSecret().isEmpty() || isRequiredByRole(account);
+    }
 
-boolean isRequiredByRole(UserAccount account) { return !Collections.disjoint(requiredFor, account.access().roles());
+    boolean isRequiredByRole(UserAccount account) {
+        return !Collections.disjoint(requiredFor, account.access().roles());
     }
 
     Instant now() {

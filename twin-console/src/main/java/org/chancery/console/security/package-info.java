@@ -1,2 +1,2 @@
-/** Authentication, user accounts and login throttling. Accounts are not stored in the engine. */
+/** Authentication, sessions, and the protections that browsers enforce. */
 package org.chancery.console.security;

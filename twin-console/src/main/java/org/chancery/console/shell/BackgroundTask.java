@@ -1,10 +1,10 @@
 package org.chancery.console.shell;
 
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.Map;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.UIDetachedException;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.engine.DaemonThreads;
@@ -23,7 +23,7 @@ public record BackgroundTask<T>(
 
     private static final ExecutorService POOL = DaemonThreads.boundedPool("console-task", 16, 200);
 
-/** Starts a task for the current UI, whose result is always delivered. */
+    /** Starts a task for the current UI, whose result is always delivered. */
     public static <T> void run(
             String name, Supplier<T> work, Consumer<T> onSuccess, Consumer<EngineException> onError) {
         new BackgroundTask<>(name, work, onSuccess, onError).start(UI.getCurrent(), Runnable::run);
@@ -32,19 +32,18 @@ public record BackgroundTask<T>(
     /** @param delivery called with the UI locked; runs the callback that it receives, unless the result is stale */
     public void start(UI ui, Consumer<Runnable> delivery) {
         try {
-POOL.execute(() -> {
-Runnable callback = execute();
-access(ui, () -> delivery.accept(callback));
-});
-} catch (RejectedExecutionException full) {
-access(ui, () -> delivery.accept(() -> onError.accept(busy())));
-}
+            POOL.execute(() -> {
+                Runnable callback = execute();
+                access(ui, () -> delivery.accept(callback));
+            });
+        } catch (RejectedExecutionException full) {
+            access(ui, () -> delivery.accept(() -> onError.accept(busy())));
+        }
     }
 
-static EngineException busy() {
-return new EngineException.NotPermitted("console.busy", Map.of());
-}
-
+    static EngineException busy() {
+        return new EngineException.NotPermitted("console.busy", Map.of());
+    }
 
     private Runnable execute() {
         try {

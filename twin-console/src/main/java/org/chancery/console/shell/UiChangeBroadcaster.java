@@ -1,6 +1,5 @@
 package org.chancery.console.shell;
 
-import java.util.concurrent.RejectedExecutionException;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.UIDetachedException;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
@@ -113,10 +113,10 @@ public final class UiChangeBroadcaster implements AutoCloseable, ApplicationList
      */
     public <T> void runAsync(UI ui, Supplier<T> work, Consumer<T> onSuccess, Consumer<RuntimeException> onError) {
         try {
-readers.execute(() -> access(ui, runAndCapture(work, onSuccess, onError)));
-} catch (RejectedExecutionException fullOrStopped) {
-access(ui, () -> onError.accept(BackgroundTask.busy()));
-}
+            readers.execute(() -> access(ui, runAndCapture(work, onSuccess, onError)));
+        } catch (RejectedExecutionException fullOrStopped) {
+            access(ui, () -> onError.accept(BackgroundTask.busy()));
+        }
     }
 
     private static <T> Runnable runAndCapture(

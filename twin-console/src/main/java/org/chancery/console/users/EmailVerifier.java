@@ -28,9 +28,9 @@ public final class EmailVerifier {
     static final int MAX_PER_NETWORK = 30;
 
     /** Each use of a confirmed address may cost a password hash. */
-private static final int MAX_USES = 20;
+    private static final int MAX_USES = 20;
 
-private static final SecureRandom RANDOM = new SecureRandom();
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Optional<MailChannel> mail;
     private final MessageBundles texts;
@@ -51,7 +51,7 @@ private static final SecureRandom RANDOM = new SecureRandom();
         private final String code = String.valueOf(RANDOM.nextInt(10_000_000, 100_000_000));
         private Instant expiresAt = clock.instant().plus(VALIDITY);
         private int guesses;
-private int uses;
+        private int uses;
         private boolean confirmed;
 
         private EmailChallenge(String address) {
@@ -73,7 +73,10 @@ private int uses;
 
         /** @throws EngineException.InvalidInput unless the address was confirmed in the last ten minutes */
         String confirmedAddress() {
-            require(confirmed && ++uses <= MAX_USES && clock.instant().isBefore(expiresAt), "code", "email.code-expired");
+            require(
+                    confirmed && ++uses <= MAX_USES && clock.instant().isBefore(expiresAt),
+                    "code",
+                    "email.code-expired");
             return address;
         }
     }

@@ -28,11 +28,12 @@ public record InvitationService(
 
     InvitationResult create(Actor administrator, String username, String name, Access access, Locale locale) {
         AccountSecret secret = AccountSecret.generate(username);
-        accounts.create(administrator, username, name, access, secret.hash()); return deliver(secret, true, locale);
+        accounts.create(administrator, username, name, access, secret.hash());
+        return deliver(secret, true, locale);
     }
 
     /** @param byMail false if the user has lost their mailbox */
-InvitationResult reset(Actor administrator, UserAccount account, boolean byMail, Locale locale) {
+    InvitationResult reset(Actor administrator, UserAccount account, boolean byMail, Locale locale) {
         AccountSecret secret = AccountSecret.generate(account.username());
         accounts.reset(administrator, account.personId(), secret.hash());
         return deliver(secret, byMail, locale);

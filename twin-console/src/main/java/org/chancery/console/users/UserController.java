@@ -1,6 +1,5 @@
 package org.chancery.console.users;
 
-import org.springframework.web.bind.annotation.RequestParam;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
@@ -26,6 +25,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Serves user administration as JSON, for {@code chancery user}. A user is identified by user name or pseudonym. */
@@ -83,7 +83,8 @@ class UserController {
 
     @Operation(summary = "Removes an account's credentials and invites its user again")
     @PostMapping("/{user}/reset")
-    InvitationResult resetUser(@PathVariable String user, @RequestParam(defaultValue = "true") boolean mail, Locale locale) {
+    InvitationResult resetUser(
+            @PathVariable String user, @RequestParam(defaultValue = "true") boolean mail, Locale locale) {
         return invitations.reset(CurrentUser.actor(), find(user), mail, locale);
     }
 

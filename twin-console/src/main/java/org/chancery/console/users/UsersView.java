@@ -1,6 +1,5 @@
 package org.chancery.console.users;
 
-import org.chancery.console.shell.HtmlCheckboxGroup;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
@@ -28,6 +27,7 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.DisclosurePanel;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.FeedbackArea;
+import org.chancery.console.shell.HtmlCheckboxGroup;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
@@ -179,14 +179,18 @@ public class UsersView extends AbstractConsoleView implements BeforeEnterObserve
                 new Paragraph(new Anchor("users", t("users.all"))));
     }
 
-private DisclosurePanel resetPanel(UserAccount account) {
-HtmlCheckboxGroup lost = new HtmlCheckboxGroup(t("users.reset.delivery"), List.of("show"), option -> t("users.reset.show"));
-lost.setVisible(account.username().contains("@"));
-SimpleForm form = new SimpleForm(errors);
-form.add(lost);
-form.onSubmit(t("users.reset"), () -> showInvitation(invitations.reset(administrator, account, lost.selectedValues().isEmpty(), getLocale())));
-return new DisclosurePanel("reset", t("users.reset"), new Paragraph(t("users.reset.text")), form); }
-
+    private DisclosurePanel resetPanel(UserAccount account) {
+        HtmlCheckboxGroup lost =
+                new HtmlCheckboxGroup(t("users.reset.delivery"), List.of("show"), option -> t("users.reset.show"));
+        lost.setVisible(account.username().contains("@"));
+        SimpleForm form = new SimpleForm(errors);
+        form.add(lost);
+        form.onSubmit(
+                t("users.reset"),
+                () -> showInvitation(invitations.reset(
+                        administrator, account, lost.selectedValues().isEmpty(), getLocale())));
+        return new DisclosurePanel("reset", t("users.reset"), new Paragraph(t("users.reset.text")), form);
+    }
 
     private DisclosurePanel action(String name, Runnable action) {
         return new DisclosurePanel(
@@ -215,7 +219,9 @@ return new DisclosurePanel("reset", t("users.reset"), new Paragraph(t("users.res
             String requester = names.name(request.requestedBy(), getLocale()).orElse(t("person.someone"));
             content.add(MessageBanner.note(
                     t("users.request." + request.type(), requester, name(account), account.username()),
-                    describe(request.access()), Widgets.muted(t("users.request.check")), buttons));
+                    describe(request.access()),
+                    Widgets.muted(t("users.request.check")),
+                    buttons));
         });
     }
 

@@ -1,6 +1,5 @@
 package org.chancery.console.api;
 
-import org.chancery.http.RequestRateLimiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.setup.MockMvcBuilders.webAppContextSetup;
@@ -28,6 +27,7 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
+import org.chancery.http.RequestRateLimiter;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.TreeHead;

@@ -1,15 +1,17 @@
 package org.chancery.console.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.springframework.mock.web.MockHttpServletRequest;
-import java.util.List;
-import org.chancery.http.HttpLimitProperties;
-import org.springframework.mock.web.MockHttpServletResponse;
-import org.springframework.mock.env.MockEnvironment;
-import org.springframework.boot.context.properties.bind.Binder;
+
 import jakarta.servlet.http.HttpSession;
+import java.util.List;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.http.HttpLimitProperties;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.mock.env.MockEnvironment;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
+
 class SessionLimitFilterTest {
 
     private final SessionLimitFilter filter = new SessionLimitFilter(

@@ -88,7 +88,10 @@ class ApiAuthenticationManagerTest {
         "POST, /engine-rest/external-task/fetchAndLock, WRITE WORKER",
         "POST, /engine-rest/engine/east/message, WRITE WORKER",
         "POST, /engine-rest/external-tasks, WRITE",
-        "POST, /engine-rest/task/count, READ WRITE", "POST, /engine-rest/signal, WRITE WORKER", "PUT, /api/ledgers/a, ADMIN", "GET, /api/users, ADMIN",
+        "POST, /engine-rest/task/count, READ WRITE",
+        "POST, /engine-rest/signal, WRITE WORKER",
+        "PUT, /api/ledgers/a, ADMIN",
+        "GET, /api/users, ADMIN",
         "POST, /api/nodes/proposals, ADMIN",
         "POST, /api/shards, ADMIN"
     })

@@ -85,7 +85,7 @@ class BackupIT {
         byte[] encrypted;
         UUID id = new UUID(0, 1);
         try (LocalVoterGroup group = LocalVoterGroup.start(config("data"))) {
-            Files.writeString(temp.resolve("data/accounts.json"), "[ ]");
+            Files.writeString(temp.resolve("data/node.properties"), "[ ]");
             VoterGroupFixture.appendWithRetry(group.ledger(), 300);
             assertThat(backUpAllEntries(group, Optional.empty()).newEntries()).isEqualTo(300);
             VoterGroupFixture.appendWithRetry(group.ledger(), 20);
@@ -114,7 +114,7 @@ class BackupIT {
                 new LedgerBackup.RestoreOptions(false, Optional.of(subjectKeysFile), Optional.of(latestCheckpoint)));
         assertThat(restored.lostEntries()).hasValue(5);
         assertThat(restored.subjectKeys()).isTrue();
-        assertThat(Files.readString(temp.resolve("restored/accounts.json"))).isEqualTo("[ ]");
+        assertThat(Files.readString(temp.resolve("restored/node.properties"))).isEqualTo("[ ]");
         assertThat(temp.resolve("restored/settings.env")).hasContent("CHANCERY_ZONE=UTC");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(temp.resolve("restored"))))
                 .isEqualTo("rwx------");

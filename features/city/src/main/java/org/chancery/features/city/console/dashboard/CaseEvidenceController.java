@@ -1,7 +1,7 @@
 package org.chancery.features.city.console.dashboard;
 
-import jakarta.annotation.security.PermitAll;
 import com.vaadin.flow.component.Component;
+import jakarta.annotation.security.PermitAll;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.console.account.CurrentUser;

@@ -1,7 +1,7 @@
 package org.chancery.features.city.console.dashboard;
 
-import jakarta.annotation.security.PermitAll;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.PermitAll;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package org.chancery.features.city.console.ngsi;
 
-import jakarta.annotation.security.PermitAll;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
+import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -26,9 +26,8 @@ class MqttFuzzTest implements FuzzHarness.FuzzTarget {
                 new EmbeddedChannel(new MqttDecoder(MqttPackets.MAX_PACKET_BYTES, MqttPackets.MAX_CLIENT_ID_LENGTH));
         try {
             int half = input.length / 2;
-            frames.writeInbound(
-                    Unpooled.wrappedBuffer(input, 0, half));
-frames.writeInbound(Unpooled.wrappedBuffer(input, half, input.length - half));
+            frames.writeInbound(Unpooled.wrappedBuffer(input, 0, half));
+            frames.writeInbound(Unpooled.wrappedBuffer(input, half, input.length - half));
             boolean decoded = true;
             while (decoded && !frames.inboundMessages().isEmpty()) {
                 packets.writeInbound(frames.<ByteBuf>readInbound());
