@@ -176,7 +176,7 @@ class ScreensIT {
     @ValueSource(strings = {"zh-CN", "en"})
     void receiptThatIsNotWitnessedYetCanBeDownloadedLater(String language) throws Exception {
         Page page = openPage("founder", language);
-        page.navigate("cases/" + openCase.number());
+        page.navigate("case/" + openCase.number());
         Locator link = page.locator("a[href^='receipts/" + openCase.number() + "/']:visible")
                 .first();
         link.waitFor();
