@@ -180,7 +180,7 @@ class ExpressionLimitsTest {
     void loopWithoutAWaitStateIsStopped() {
         deploy("loop.bpmn", PROCESS.formatted("", "").replaceFirst("(?s)<task .*</task>", """
                 <task id="step"><multiInstanceLoopCharacteristics isSequential="true">
-                  <loopCardinality>${2000000000}</loopCardinality></multiInstanceLoopCharacteristics></task>"""));
+                  <loopCardinality>#{2000000000}</loopCardinality></multiInstanceLoopCharacteristics></task>"""));
         assertThatThrownBy(() -> fixture.engine.getRuntimeService().startProcessInstanceByKey("costly"))
                 .hasStackTraceContaining(EXCEEDED);
     }
