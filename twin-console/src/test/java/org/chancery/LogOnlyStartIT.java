@@ -1,5 +1,6 @@
 package org.chancery;
 
+import org.chancery.ledger.log.KeystoreSecret;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -31,6 +32,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 class LogOnlyStartIT {
 
     private static final String ORIGIN = "chancery.local/main";
+private static final String SECRET = "a keystore secret only for this test";
 
     @TempDir
     private Path temp;
@@ -45,7 +47,7 @@ class LogOnlyStartIT {
                         new LedgerNodeConfig(ORIGIN, temp.resolve("node-1"), List.of(), Duration.ofSeconds(4), 0)),
                 Thread.ofPlatform()::start);
         try (ConfigurableApplicationContext node =
-                Application.node().run("--server.port=0", "--chancery.data=" + data)) {
+                Application.node().run("--server.port=0", "--chancery.data=" + data, "--chancery.keystore.secret=" + SECRET)) {
             address = "http://127.0.0.1:" + node.getEnvironment().getProperty("local.server.port");
             try (LedgerNode first = other.join()) {
                 awaitResponse("/actuator/health", 200, "UP");
@@ -63,8 +65,9 @@ class LogOnlyStartIT {
             assertThat(get("/", "Accept", "text/html").body()).startsWith("本节点为仅账本节点");
             assertRejected(2, CommandRun.shards(address, "any", "list"));
         }
-        assertRejected(2, CommandRun.of("audit", "--data", data.toString()));
-        assertRejected(2, CommandRun.of("repair", "--data", data.toString(), "--reason", "a trial"));
+        String secret = "--set=chancery.keystore.secret=" + SECRET;
+assertRejected(2, CommandRun.of("audit", secret, "--data", data.toString()));
+        assertRejected(2, CommandRun.of("repair", secret, "--data", data.toString(), "--reason", "a trial"));
         assertThat(data.resolve("engine")).doesNotExist();
     }
 
@@ -75,7 +78,8 @@ class LogOnlyStartIT {
 
     /** @return the third node's directory, with the line that the membership change would add to its member list */
     private Path createCluster() throws IOException {
-        ClusterSetup.bootstrap(
+        KeystoreSecret.of(SECRET).applyTo(temp);
+ClusterSetup.bootstrap(
                 ORIGIN, List.of(createMember(1), createMember(2), createMember(3)), SigningConfig.ED25519_ONLY);
         Files.writeString(temp.resolve("node-3/cluster"), "log-only voter-3\n", StandardOpenOption.APPEND);
         return temp.resolve("node-3");

@@ -89,6 +89,7 @@ class AccountsIT {
     void assertCleanScreens() {
         console.closePages();
         assertThat(screens.findings()).isEmpty();
+        assertThat(console.browserErrors).noneMatch(error -> error.startsWith("400 "));
     }
 
     @AfterAll

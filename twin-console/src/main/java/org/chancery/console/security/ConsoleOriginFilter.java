@@ -31,6 +31,8 @@ final class ConsoleOriginFilter extends OncePerRequestFilter {
         boolean link = read && type == null && !"websocket".equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE));
         if (!link && CrossSiteRequestFilter.isCrossSite(request)) {
             ApiAuthenticationEntryPoint.reject(request, response, texts, 403, "foreign");
+        } else if (!read && "close".equals(request.getParameter("X-Atmosphere-Transport"))) {
+            response.setStatus(HttpServletResponse.SC_NO_CONTENT); // the browser also closes the connection itself
         } else if (isMalformed(request, read, type)) {
             ApiAuthenticationEntryPoint.reject(request, response, texts, 400, "malformed");
         } else {
