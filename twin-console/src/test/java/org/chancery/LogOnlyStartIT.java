@@ -1,6 +1,5 @@
 package org.chancery;
 
-import org.chancery.ledger.log.KeystoreSecret;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -19,6 +18,7 @@ import org.chancery.cli.CommandRun;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.PortAllocator;
 import org.chancery.ledger.SigningConfig;
+import org.chancery.ledger.log.KeystoreSecret;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.testkit.Suite;
@@ -32,7 +32,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 class LogOnlyStartIT {
 
     private static final String ORIGIN = "chancery.local/main";
-private static final String SECRET = "a keystore secret only for this test";
+    private static final String SECRET = "a keystore secret only for this test";
 
     @TempDir
     private Path temp;
@@ -46,8 +46,8 @@ private static final String SECRET = "a keystore secret only for this test";
                 () -> LedgerNode.start(
                         new LedgerNodeConfig(ORIGIN, temp.resolve("node-1"), List.of(), Duration.ofSeconds(4), 0)),
                 Thread.ofPlatform()::start);
-        try (ConfigurableApplicationContext node =
-                Application.node().run("--server.port=0", "--chancery.data=" + data, "--chancery.keystore.secret=" + SECRET)) {
+        try (ConfigurableApplicationContext node = Application.node()
+                .run("--server.port=0", "--chancery.data=" + data, "--chancery.keystore.secret=" + SECRET)) {
             address = "http://127.0.0.1:" + node.getEnvironment().getProperty("local.server.port");
             try (LedgerNode first = other.join()) {
                 awaitResponse("/actuator/health", 200, "UP");
@@ -66,7 +66,7 @@ private static final String SECRET = "a keystore secret only for this test";
             assertRejected(2, CommandRun.shards(address, "any", "list"));
         }
         String secret = "--set=chancery.keystore.secret=" + SECRET;
-assertRejected(2, CommandRun.of("audit", secret, "--data", data.toString()));
+        assertRejected(2, CommandRun.of("audit", secret, "--data", data.toString()));
         assertRejected(2, CommandRun.of("repair", secret, "--data", data.toString(), "--reason", "a trial"));
         assertThat(data.resolve("engine")).doesNotExist();
     }
@@ -79,7 +79,7 @@ assertRejected(2, CommandRun.of("audit", secret, "--data", data.toString()));
     /** @return the third node's directory, with the line that the membership change would add to its member list */
     private Path createCluster() throws IOException {
         KeystoreSecret.of(SECRET).applyTo(temp);
-ClusterSetup.bootstrap(
+        ClusterSetup.bootstrap(
                 ORIGIN, List.of(createMember(1), createMember(2), createMember(3)), SigningConfig.ED25519_ONLY);
         Files.writeString(temp.resolve("node-3/cluster"), "log-only voter-3\n", StandardOpenOption.APPEND);
         return temp.resolve("node-3");

@@ -17,6 +17,9 @@ final class UidlRequestValidator {
 
     private static final int MAX_EVENTS = 500;
 
+    /** Each becomes an object. A model is one token, however long it is. */
+    private static final int MAX_TOKENS = 100_000;
+
     /** A navigation has up to two events with two parts each. */
     private static final int MAX_ADDRESS_PARTS = 16;
 
@@ -31,12 +34,16 @@ final class UidlRequestValidator {
     private UidlRequestValidator() {}
 
     static boolean isValid(byte[] body) {
+        int tokens = 0;
         int events = 0;
         int parts = 0;
         int characters = 0;
         try (JsonParser json = JsonMapper.shared()
                 .createParser(new InputStreamReader(new ByteArrayInputStream(body), StandardCharsets.UTF_8))) {
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+                if (++tokens > MAX_TOKENS) {
+                    return false;
+                }
                 int depth = json.streamReadContext().getNestingDepth();
                 if (token == JsonToken.START_OBJECT && depth == EVENT_DEPTH) {
                     events++;

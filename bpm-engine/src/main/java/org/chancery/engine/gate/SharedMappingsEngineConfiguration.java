@@ -7,6 +7,7 @@ import org.apache.ibatis.session.SqlSession;
 import org.apache.ibatis.session.defaults.DefaultSqlSession;
 import org.apache.ibatis.session.defaults.DefaultSqlSessionFactory;
 import org.apache.ibatis.transaction.Transaction;
+import org.operaton.bpm.engine.impl.cfg.IdGenerator;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
 
 /**
@@ -19,6 +20,9 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
     private record Dialect(String database, String tablePrefix, boolean batches, Integer timeoutSeconds) {}
 
     private static final Map<Dialect, Configuration> PARSED = new ConcurrentHashMap<>();
+
+    /** Stops endless loops: every step needs an id, and a complete business registration fewer than a thousand. */
+    private static final CommandBudget IDS = new CommandBudget(50_000);
 
     public SharedMappingsEngineConfiguration() {
         bpmnParseFactory = SharedSchemaBpmnParse::new;
@@ -40,7 +44,11 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
     @Override
     protected void initIdGenerator() {
         super.initIdGenerator();
-        idGenerator = new CommandStepLimiter(idGenerator);
+        IdGenerator unlimited = idGenerator;
+        idGenerator = () -> {
+            IDS.spend(1);
+            return unlimited.getNextId();
+        };
     }
 
     private Configuration parse() {

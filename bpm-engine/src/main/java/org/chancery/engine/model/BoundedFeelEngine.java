@@ -4,10 +4,8 @@ import static camundajar.impl.scala.jdk.javaapi.CollectionConverters.asScala;
 
 import camundajar.impl.scala.Option;
 import camundajar.impl.scala.Some;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.camunda.feel.impl.JavaValueMapper;
@@ -18,11 +16,10 @@ import org.camunda.feel.valuemapper.CustomValueMapper;
 import org.camunda.feel.valuemapper.ValueMapper;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.conformance.BoundedFeelParser;
+import org.chancery.engine.gate.CommandBudget;
 import org.operaton.bpm.dmn.feel.impl.FeelEngine;
 import org.operaton.bpm.engine.ProcessEngineException;
 import org.operaton.bpm.engine.ScriptEvaluationException;
-import org.operaton.bpm.engine.impl.context.Context;
-import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 import org.operaton.bpm.engine.variable.context.VariableContext;
 
 /**
@@ -35,7 +32,7 @@ public final class BoundedFeelEngine implements FeelEngine {
     private static final int MAX_CACHED = 2_000;
 
     /** For all expressions of a command, since a table or a loop in the model can evaluate any number of them. */
-    private static final long MAX_COMMAND_UNITS = 50_000_000;
+    private static final CommandBudget COMMAND_UNITS = new CommandBudget(50_000_000);
 
     /** Operaton converts the results of decisions and of scripts differently. */
     private final ValueMapper decisionResults = new ValueMapper.CompositeValueMapper(
@@ -43,7 +40,6 @@ public final class BoundedFeelEngine implements FeelEngine {
 
     private final ValueMapper scriptResults = SpiServiceLoader.loadValueMapper();
     private final Map<Source, Exp> parsed = new ConcurrentHashMap<>();
-    private final Map<CommandContext, Long> spent = Collections.synchronizedMap(new WeakHashMap<>());
 
     private record Source(BoundedFeelParser parser, String text) {}
 
@@ -83,8 +79,7 @@ public final class BoundedFeelEngine implements FeelEngine {
             Exp root = parsed.computeIfAbsent(source, BoundedFeelEngine::parse);
             FeelBudget budget = new FeelBudget();
             Val result = new BoundedFeelInterpreter(budget).evaluate(root, variables);
-            CommandContext command = Context.getCommandContext();
-            budget.require(command == null || spent.merge(command, budget.spent(), Long::sum) <= MAX_COMMAND_UNITS);
+            COMMAND_UNITS.spend(budget.spent());
             return result;
         } catch (BoundedFeelParser.TooComplexException | StackOverflowError e) {
             throw FeelBudget.exceeded();

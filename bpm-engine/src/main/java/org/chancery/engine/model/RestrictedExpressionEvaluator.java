@@ -2,11 +2,13 @@ package org.chancery.engine.model;
 
 import jakarta.el.ArrayELResolver;
 import jakarta.el.CompositeELResolver;
+import jakarta.el.ELContext;
 import jakarta.el.ELResolver;
 import jakarta.el.ListELResolver;
 import jakarta.el.MapELResolver;
 import java.lang.reflect.Method;
 import java.util.Map;
+import org.chancery.engine.gate.CommandBudget;
 import org.operaton.bpm.engine.ProcessEngineException;
 import org.operaton.bpm.engine.impl.el.Expression;
 import org.operaton.bpm.engine.impl.el.JuelExpressionManager;
@@ -20,6 +22,9 @@ import org.operaton.bpm.engine.impl.el.VariableScopeElResolver;
  * Service task handlers resolve before variables, so a variable cannot shadow one.
  */
 public final class RestrictedExpressionEvaluator extends JuelExpressionManager {
+
+    /** An expression has no loops, so its result is at most as long as its source and the texts that it reads. */
+    private static final CommandBudget CHARACTERS_READ = new CommandBudget(5_000_000);
 
     private final Map<Object, Object> handlers;
 
@@ -43,7 +48,16 @@ public final class RestrictedExpressionEvaluator extends JuelExpressionManager {
 
     @Override
     protected ELResolver createElResolver() {
-        CompositeELResolver resolver = new CompositeELResolver();
+        CompositeELResolver resolver = new CompositeELResolver() {
+            @Override
+            public Object getValue(ELContext context, Object base, Object property) {
+                Object value = super.getValue(context, base, property);
+                if (value instanceof String text) {
+                    CHARACTERS_READ.spend(text.length());
+                }
+                return value;
+            }
+        };
         resolver.add(new ReadOnlyMapELResolver(handlers));
         resolver.add(new VariableScopeElResolver());
         resolver.add(new VariableContextElResolver());

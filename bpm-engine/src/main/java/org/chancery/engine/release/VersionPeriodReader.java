@@ -22,6 +22,7 @@ import org.chancery.engine.model.DeploymentHistory;
 import org.chancery.engine.persistence.DeploymentLeafFinder;
 import org.chancery.engine.release.ReleaseRepository.StoredRelease;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Receipt;
 
 /** Determines when each version of a process was active, and the records that prove it. */
@@ -91,6 +92,12 @@ record VersionPeriodReader(Ledger ledger, DefaultModelService models, Deployment
     }
 
     private Optional<Receipt> receipt(ModelRevisionRef.DeployedVersion version, Instant deployed) {
-        return leaves.find(version, deployed).stream().mapToObj(ledger::receipt).findFirst();
+        try {
+            return leaves.find(version, deployed).stream()
+                    .mapToObj(ledger::receipt)
+                    .findFirst();
+        } catch (LedgerException.Unavailable notWitnessed) {
+            throw new EngineException.NotCurrent(notWitnessed);
+        }
     }
 }

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.operaton.bpm.engine.impl.el.ElProviderCompatible;
 import org.operaton.bpm.engine.runtime.Incident;
 import org.operaton.bpm.engine.variable.Variables;
 
@@ -174,6 +175,19 @@ class ExpressionLimitsTest {
                 .singleElement()
                 .asString()
                 .contains(EXCEEDED);
+    }
+
+    @Test
+    void juelCannotMultiplyAVariableWithoutLimit() {
+        var text = ((ElProviderCompatible) fixture.configuration.getExpressionManager())
+                .toElProvider()
+                .createExpression("${a}".repeat(240));
+        var variables = Variables.putValue("a", "a".repeat(4_000)).asVariableContext();
+        assertThatThrownBy(() -> new TransactionRunner(fixture.configuration)
+                        .run(connection -> Stream.generate(() -> text.getValue(variables))
+                                .limit(20)
+                                .toList()))
+                .hasMessageContaining(EXCEEDED);
     }
 
     @Test

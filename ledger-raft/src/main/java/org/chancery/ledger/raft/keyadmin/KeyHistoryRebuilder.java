@@ -57,7 +57,7 @@ final class KeyHistoryRebuilder {
             List<Long> included = new ArrayList<>();
             List<Long> skipped = new ArrayList<>();
             forEachKeyEntry(ledger, config.origin(), leaf -> {
-                String receipt = ledger.receipt(leaf.index()).text();
+                String receipt = group.bestEffortReceipt(leaf.index()).text();
                 if (isAuthorized(trust, receipt)) {
                     receipts.add(receipt);
                     included.add(leaf.index());

@@ -1,0 +1,30 @@
+package org.chancery.engine.gate;
+
+import java.util.Map;
+import java.util.WeakHashMap;
+import org.chancery.engine.EngineException;
+import org.operaton.bpm.engine.impl.context.Context;
+import org.operaton.bpm.engine.impl.interceptor.CommandContext;
+
+/** Limits how much of a resource a model may use within one engine command (I10). Thread-safe. */
+public final class CommandBudget {
+
+    private final long limit;
+    private final ThreadLocal<Map<CommandContext, Long>> spent = ThreadLocal.withInitial(WeakHashMap::new);
+
+    public CommandBudget(long limit) {
+        this.limit = limit;
+    }
+
+    /**
+     * Charges the command that runs on this thread, if any.
+     *
+     * @throws EngineException.NotPermitted if it has exceeded the limit
+     */
+    public void spend(long units) {
+        CommandContext command = Context.getCommandContext();
+        if (command != null && spent.get().merge(command, units, Long::sum) > limit) {
+            throw new EngineException.NotPermitted("model.budget-exceeded", Map.of());
+        }
+    }
+}
