@@ -52,8 +52,16 @@ public final class RestExceptionMapper implements ExceptionMapper<Throwable> {
     /** Operaton reports some unknown ids and missing parameters as server errors. */
     private static boolean isMissingValue(Throwable thrown) {
         return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-                .anyMatch(cause ->
-                        cause instanceof NullValueException || cause instanceof DeploymentResourceNotFoundException);
+                .anyMatch(cause -> cause instanceof NullValueException
+                        || cause instanceof DeploymentResourceNotFoundException
+                        || isFormOfUnknownTask(cause));
+    }
+
+    /** This one command does not check that its task exists. */
+    private static boolean isFormOfUnknownTask(Throwable cause) {
+        return cause instanceof NullPointerException
+                && Stream.of(cause.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().endsWith(".GetDeployedTaskFormCmd"));
     }
 
     static Optional<EngineException> findEngineException(Throwable thrown) {

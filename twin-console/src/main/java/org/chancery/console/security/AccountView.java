@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
@@ -80,6 +81,7 @@ public class AccountView extends AbstractConsoleView {
 
     private KeyValueList details(UserAccount account) {
         KeyValueList details = new KeyValueList();
+        DisplayNameResolver.name(account, getLocale()).ifPresent(name -> details.addItem(t("users.name"), name));
         if (!FederatedAccounts.isFederated(account)) {
             details.addItem(t("login.username"), account.username());
         }
