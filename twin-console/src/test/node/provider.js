@@ -41,6 +41,7 @@ const provider = new Provider(issuer, {
     },
   ],
   jwks: { keys: [generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' })] },
+  acrValues: ['password', 'two-factors'],
   pkce: { required: () => true },
   claims: { openid: ['sub'], profile: ['name', 'preferred_username', 'realm_access', 'resource_access', 'groups'] },
   conformIdTokenClaims: false, // puts the claims into the ID token, as Keycloak does
@@ -63,7 +64,7 @@ async function ask(request, response) {
   const grant = new provider.Grant({ accountId, clientId: 'chancery' });
   grant.addOIDCScope('openid profile');
   return provider.interactionFinished(request, response, {
-    login: { accountId },
+    login: { accountId, acr: (await provider.interactionDetails(request, response)).params.acr_values },
     consent: { grantId: await grant.save() },
   });
 }

@@ -137,12 +137,13 @@ public record ChanceryProperties(
      * @param secretFile file outside the data directory with at least 32 random characters; required except in the
      *     demo; must be the same on all nodes, and cannot change
      * @param secret the secret, for environments that pass secrets as variables; used only if no file is set
+     * @param token the PKCS#11 token from which the secret is derived
      */
     public record Keystore(
             @DefaultValue("") Path secretFile,
-            @DefaultValue("") String secret) {
+            @DefaultValue("") String secret, @DefaultValue KeystoreToken token) {
 
-        public Keystore {
+public Keystore {
             secretFile = secretFile == null ? Path.of("") : secretFile; // an empty string binds to null
         }
 
@@ -152,7 +153,9 @@ public record ChanceryProperties(
          * @throws StartupException if a secret is required, but none is set
          */
         public void unlock(Path data, boolean required) {
-            if (!secretFile.toString().isEmpty()) {
+            if (!token.library().toString().isEmpty()) {
+KeystoreSecret.derive(new SigningConfig.Token(token.library(), token.slot(), token.key(), token.pinFile())).applyTo(data);
+} else if (!secretFile.toString().isEmpty()) {
                 KeystoreSecret.read(secretFile, data).applyTo(data);
             } else if (!secret.isEmpty()) {
                 KeystoreSecret.of(secret).applyTo(data);
@@ -170,6 +173,23 @@ public record ChanceryProperties(
         }
     }
 
+/**
+ * A PKCS#11 token that provides the keystore secret. It is needed only at startup.
+ *
+ * @param library the vendor's PKCS#11 library; if set, the token replaces the secret and its file
+ * @param slot the slot number
+ * @param key label of an AES-256 key
+ * @param pinFile owner-only file whose first line is the user PIN
+ */
+public record KeystoreToken(@DefaultValue("") Path library, @DefaultValue("0") long slot, @DefaultValue("keystore") String key, @DefaultValue("") Path pinFile) {
+
+public KeystoreToken {
+library = library == null ? Path.of("") : library; // an empty string binds to null
+pinFile = pinFile == null ? Path.of("") : pinFile;
+}
+}
+
+
     /**
      * The encryption of backups.
      *
@@ -185,6 +205,7 @@ public record ChanceryProperties(
      * @param user a PostgreSQL user who owns the database or may create tables in it
      * @param passwordFile file whose first line is the password
      * @param password the password, for environments that pass secrets as variables; used only if no file is set
+     * @param token the PKCS#11 token from which the secret is derived
      */
     public record Database(
             @DefaultValue("h2") Kind kind,

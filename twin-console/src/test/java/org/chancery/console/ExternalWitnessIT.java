@@ -123,7 +123,7 @@ class ExternalWitnessIT {
                 ChanceryCommand.class,
                 output,
                 "witness",
-                "--org",
+                "--demo", "--org",
                 NAME,
                 "--log",
                 console.address(),
@@ -166,7 +166,7 @@ class ExternalWitnessIT {
         Outcome outcome = runJava(
                 ChanceryCommand.class,
                 "witness",
-                "--org",
+                "--demo", "--org",
                 NAME,
                 "--log",
                 console.address(),

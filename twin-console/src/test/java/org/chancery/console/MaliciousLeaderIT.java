@@ -303,7 +303,7 @@ class MaliciousLeaderIT {
         console.awaitCheckpoint();
         CommandRun witness = CommandRun.of(
                 "witness",
-                "--org",
+                "--demo", "--org",
                 "court.example/witness",
                 "--log",
                 console.address(),

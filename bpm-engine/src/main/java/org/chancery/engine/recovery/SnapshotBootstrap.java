@@ -1,5 +1,6 @@
 package org.chancery.engine.recovery;
 
+import java.nio.file.Files;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -52,6 +53,10 @@ public final class SnapshotBootstrap {
     private final Path file;
     private final StateSnapshotDirectory snapshots;
     private final long snapshotInterval;
+
+/** Exists while a snapshot is read. If a snapshot exhausts the heap and the JVM exits, the next start avoids it. */
+private final Path readingMarker;
+
     private final long ledgerDeadline = System.nanoTime() + LEDGER_TIMEOUT_NANOS;
     /** Sizes at which a peer's snapshot contradicted the ledger. No other snapshot of that size is trusted. */
     private final Set<Long> disputed = new HashSet<>();
@@ -67,6 +72,7 @@ public final class SnapshotBootstrap {
         this.file = LedgerStateStore.fileIn(stateDirectory);
         this.snapshots = StateSnapshotDirectory.in(stateDirectory);
         this.snapshotInterval = snapshotInterval;
+this.readingMarker = stateDirectory.resolve("reading-snapshot");
     }
 
     /**
@@ -83,13 +89,13 @@ public final class SnapshotBootstrap {
                 Thread.currentThread().interrupt();
             } catch (LedgerDivergenceException foreignDatabase) {
                 LOG.debug("Skipping the snapshot; recovery will reject this database", foreignDatabase);
-            } catch (SQLException | RuntimeException | OutOfMemoryError e) {
+            } catch (SQLException | IOException | RuntimeException | OutOfMemoryError e) {
                 LOG.warn("The database could not be loaded from a snapshot; the ledger is replayed instead", e);
             }
         });
     }
 
-    private void run() throws SQLException, InterruptedException {
+    private void run() throws SQLException, IOException, InterruptedException {
         snapshots.deletePartialFiles();
         long applied = gate.appliedLeaves().watermark();
         Optional<StateSnapshotTransfer> transfer =
@@ -102,7 +108,11 @@ public final class SnapshotBootstrap {
         // never overwrite another ledger's database that was configured by mistake
         new LedgerIdentityCheck(ledger, database, gate.appliedLeaves()).verify();
         try (LedgerStateStore state = LedgerStateStore.open(ledger, gate.schema(), database, Optional.of(file))) {
-            restoreFromSnapshots(state, transfer);
+            if (Files.deleteIfExists(readingMarker)) {
+LOG.warn("The last start ended while it read a snapshot; the ledger is replayed instead");
+} else {
+restoreFromSnapshots(state, transfer);
+}
             if (isWorthLoading(applied, state.size())) {
                 loadDatabase(state);
             }
@@ -223,7 +233,8 @@ public final class SnapshotBootstrap {
     private void installSnapshot(
             LedgerStateStore state, long size, RecordedStateHashFinder.RecordedHash recorded, String from) {
         try {
-            state.installSnapshot(
+Files.writeString(readingMarker, from);
+state.installSnapshot(
                     size,
                     recorded.total(),
                     (schema, sink) -> StateSnapshotCodec.read(
@@ -246,10 +257,10 @@ public final class SnapshotBootstrap {
             LOG.error(
                     "The snapshot of {} after {} entries is not used: {}. Nothing is lost; another one is tried, or the"
                             + " ledger is replayed",
-                    from,
-                    size,
-                    e.getMessage());
-        }
+                    from, size, e.getMessage());
+} finally {
+readingMarker.toFile().delete();
+}
     }
 
     private void deleteSnapshot(long size) {

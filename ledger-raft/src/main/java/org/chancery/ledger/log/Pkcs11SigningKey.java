@@ -100,17 +100,8 @@ public final class Pkcs11SigningKey implements NoteSigner {
     }
 
     private static Session load(SigningConfig.Token config) throws IOException, GeneralSecurityException {
-        if (!Files.isReadable(config.library())) {
-            throw new IOException("there is no library " + config.library());
-        }
-        char[] pin = readPin(config);
-        try {
-            Provider provider = Security.getProvider("SunPKCS11")
-                    .configure("--name=chancery-" + config.slot() + "\nlibrary=" + config.library() + "\nslot="
-                            + config.slot() + "\n");
-            KeyStore store = KeyStore.getInstance("PKCS11", provider);
-            store.load(null, pin);
-            Certificate certificate = store.getCertificate(config.key());
+KeyStore store = logIn(config);
+Certificate certificate = store.getCertificate(config.key());
             if (certificate == null || !(store.getKey(config.key(), null) instanceof PrivateKey key)) {
                 throw new IOException("it has no key with a certificate named '" + config.key() + "'");
             }
@@ -118,7 +109,22 @@ public final class Pkcs11SigningKey implements NoteSigner {
             if (!SignatureAlgorithm.P256.isKey(publicKey)) {
                 throw new IOException("its key '" + config.key() + "' is not a P-256 key");
             }
-            return new Session(provider, key, publicKey);
+            return new Session(store.getProvider(), key, publicKey);
+}
+
+/** Opens the token's keystore with the user PIN. */
+static KeyStore logIn(SigningConfig.Token config) throws IOException, GeneralSecurityException {
+if (!Files.isReadable(config.library())) {
+throw new IOException("there is no library " + config.library());
+}
+char[] pin = readPin(config);
+try {
+Provider provider = Security.getProvider("SunPKCS11")
+.configure("--name=chancery-" + config.slot() + "\nlibrary=" + config.library() + "\nslot="
++ config.slot() + "\n");
+KeyStore store = KeyStore.getInstance("PKCS11", provider);
+store.load(null, pin);
+return store;
         } finally {
             Arrays.fill(pin, '\0');
         }
@@ -154,7 +160,7 @@ public final class Pkcs11SigningKey implements NoteSigner {
     }
 
     /** Returns the root cause's message: the token's error code, documented by its vendor. */
-    private static String rootCauseMessage(Throwable e) {
+    static String rootCauseMessage(Throwable e) {
         Throwable innermost = e;
         while (innermost.getCause() != null) {
             innermost = innermost.getCause();

@@ -96,7 +96,7 @@ class WitnessProcessIT {
         String key = log.key.verifierKey().text();
         String data = temp.resolve("once").toString();
         List<String> pollOnce = List.of(
-                "--org", "w.example", "--log", log.address().toString(), "--data", data, "--key", key, "--once");
+                "--demo", "--org", "w.example", "--log", log.address().toString(), "--data", data, "--key", key, "--once");
         assertThat(run(pollOnce).output).contains("at 300 entries");
         assertThat(run(pollOnce).code).isZero();
         log.publish(log.sign(new TreeHead(300, new Hash(new byte[32]))));
@@ -111,7 +111,7 @@ class WitnessProcessIT {
         String key = log.key.verifierKey().text();
         String data = temp.resolve("once").toString();
         List<String> pollOnce = List.of(
-                "--org", "w.example", "--log", log.address().toString(), "--data", data, "--key", key, "--once");
+                "--demo", "--org", "w.example", "--log", log.address().toString(), "--data", data, "--key", key, "--once");
         try (Witness peer = Witness.open(
                         temp.resolve("peer"), "p.example", List.of(log.key.verifierKey()), Clock.systemUTC());
                 WitnessServer server = WitnessServer.start(peer, new InetSocketAddress("127.0.0.1", 0))) {
@@ -162,7 +162,7 @@ class WitnessProcessIT {
     }
 
     private Outcome runWithShard(String name) {
-        String line = "--org w --once --data %4$s --key %1$s --log %2$s --log %2$s/ledgers/%3$s";
+        String line = "--demo --org w --once --data %4$s --key %1$s --log %2$s --log %2$s/ledgers/%3$s";
         return run(List.of(line.formatted(log.key.verifierKey().text(), log.address(), name, temp.resolve("of-" + name))
                 .split(" ")));
     }
@@ -173,15 +173,15 @@ class WitnessProcessIT {
         String log0 = log.address().toString();
         for (List<String> arguments : List.of(
                 List.<String>of(),
-                List.of("--org", "w"),
+                List.of("--demo", "--org", "w"),
                 List.of("--log", log0, "--data", data),
-                List.of("--org", "w", "--log", log0, "--data", data),
-                List.of("--org", "w", "--log", "ftp://x", "--data", data),
-                List.of("--org", "w", "--listen", "70000", "--data", data),
-                List.of("--org", "w", "--log", log0, "--data", data, "--key", "x"),
-                List.of("--org", "w", "--log", log0, "--data", data, "--key-file", "missing"),
+                List.of("--demo", "--org", "w", "--log", log0, "--data", data),
+                List.of("--demo", "--org", "w", "--log", "ftp://x", "--data", data),
+                List.of("--demo", "--org", "w", "--listen", "70000", "--data", data),
+                List.of("--demo", "--org", "w", "--log", log0, "--data", data, "--key", "x"),
+                List.of("--demo", "--org", "w", "--log", log0, "--data", data, "--key-file", "missing"),
                 List.of(
-                        "--org",
+                        "--demo", "--org",
                         "a b",
                         "--log",
                         log0,
@@ -189,14 +189,15 @@ class WitnessProcessIT {
                         data,
                         "--key",
                         log.key.verifierKey().text()),
-                List.of("--org", "w", "--log", log0, "--interval", "0"),
-                List.of("--org", "w", "--what", "x"),
-                List.of("--org"))) {
+                List.of("--demo", "--org", "w", "--log", log0, "--interval", "0"),
+                List.of("--demo", "--org", "w", "--what", "x"),
+                List.of("--org", "w", "--log", log0, "--data", data, "--once", "--key", log.key.verifierKey().text()),
+List.of("--org"))) {
             Outcome outcome = run(arguments);
             assertThat(outcome.code).as(arguments.toString()).isEqualTo(2);
             assertThat(outcome.output).isNotBlank();
         }
-        assertThat(run(List.of("--org", "w", "--log", log0, "--data", data)).output)
+        assertThat(run(List.of("--demo", "--org", "w", "--log", log0, "--data", data)).output)
                 .contains("log.vkey");
     }
 
@@ -255,7 +256,7 @@ class WitnessProcessIT {
                         "-cp",
                         System.getProperty("java.class.path"),
                         WitnessMain.class.getName(),
-                        "--org",
+                        "--demo", "--org",
                         "court.example/witness",
                         "--log",
                         log.address().toString(),

@@ -52,6 +52,8 @@ public record LoginProperties(
      * @param singleSignOn whether a session at the provider is accepted without reauthentication; if so, signing out at
      *     a shared counter may have no effect
      * @param identifierClaim the ID token claim with an identifier that the provider has verified, if any
+     * @param secondFactorAcr the {@code acr} value by which the provider confirms a second factor; not needed if its
+     *     {@code amr} claim contains {@code mfa}
      * @param grants mappings from claims to permissions
      */
     public record Provider(
@@ -60,7 +62,7 @@ public record LoginProperties(
             @DefaultValue("") Path clientSecretFile,
             @DefaultValue("") String name,
             @DefaultValue("false") boolean singleSignOn,
-            @DefaultValue("") String identifierClaim,
+            @DefaultValue("") String identifierClaim, @DefaultValue("") String secondFactorAcr,
             @DefaultValue List<Grant> grants) {
 
         public Provider {

@@ -1,5 +1,8 @@
 package org.chancery.console.security;
 
+import org.chancery.engine.Actor;
+import java.util.Set;
+import java.util.Collections;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -55,12 +58,14 @@ final class OidcLoginFilter extends OncePerRequestFilter {
     private final LoginAuditBuffer journal;
     private final Clock clock;
     private final boolean singleSignOn;
+private final String secondFactorAcr;
+private final Set<Actor.Role> secondFactorRoles;
 
     /** Prevents an unresponsive provider from blocking all 200 container threads. */
     private final Semaphore permits = new Semaphore(32);
 
     OidcLoginFilter(
-            LoginProperties.Provider settings,
+            LoginProperties.Provider settings, Set<Actor.Role> secondFactorRoles,
             FederatedIdentityResolver identities,
             LoginTicketFilter ticketFilter,
             LoginAuditBuffer journal,
@@ -72,11 +77,18 @@ final class OidcLoginFilter extends OncePerRequestFilter {
         this.journal = journal;
         this.clock = clock;
         this.singleSignOn = settings.singleSignOn();
+this.secondFactorAcr = settings.secondFactorAcr();
+this.secondFactorRoles = secondFactorRoles;
         this.requestResolver =
                 new DefaultOAuth2AuthorizationRequestResolver(name -> provider.registration(), LOGIN_PATH);
-        if (!singleSignOn) {
-            requestResolver.setAuthorizationRequestCustomizer(this::forceReauthentication);
-        }
+        requestResolver.setAuthorizationRequestCustomizer(authRequest -> {
+if (!singleSignOn) {
+forceReauthentication(authRequest);
+}
+if (!secondFactorAcr.isEmpty()) {
+authRequest.additionalParameters(Map.of("acr_values", secondFactorAcr));
+}
+});
     }
 
     /** Returns the logout handler for the same provider. */
@@ -142,7 +154,7 @@ final class OidcLoginFilter extends OncePerRequestFilter {
         Optional<OidcUser> authenticated = authenticate(request, response);
         Optional<UserAccount> account =
                 authenticated.flatMap(user -> identities.resolve(user.getSubject(), user.getClaims()));
-        if (account.isPresent()) {
+        if (account.isPresent() && meetsSecondFactorRule(account.get(), authenticated.get())) {
             String token = authenticated.get().getIdToken().getTokenValue();
             ticketFilter.loginAndRedirect(
                     new CurrentUser(account.get(), AuthMethod.PROVIDER, token), Optional.empty(), request, response);
@@ -154,11 +166,19 @@ final class OidcLoginFilter extends OncePerRequestFilter {
         journal.recordFailure(AuthMethod.PROVIDER, Outcome.REFUSED, person, ClientNetwork.of(request));
         LoginView.redirectWithError(
                 authenticated
-                        .map(user -> identities.rejectionReason(user.getSubject(), user.getClaims()))
+                        .map(user -> account.isPresent() ? LoginView.LoginError.PROVIDER_SINGLE_FACTOR : identities.rejectionReason(user.getSubject(), user.getClaims()))
                         .orElse(LoginView.LoginError.PROVIDER_REFUSED),
                 request,
                 response);
     }
+
+/** The ID token confirms a second factor by its {@code acr} (Core §2) or {@code amr} claim (RFC 8176 §2). */
+private boolean meetsSecondFactorRule(UserAccount account, OidcUser user) {
+return Collections.disjoint(account.access().roles(), secondFactorRoles)
+|| !secondFactorAcr.isEmpty() && secondFactorAcr.equals(user.getAuthenticationContextClass())
+|| user.getAuthenticationMethods() != null && user.getAuthenticationMethods().contains("mfa");
+}
+
 
     /** Returns empty unless this browser started the flow, has not completed it before, and has a valid code. */
     private Optional<OidcUser> authenticate(HttpServletRequest request, HttpServletResponse response) {

@@ -31,7 +31,7 @@ class FederatedAccountsTest {
 
     private static FederatedAccounts forIssuer(String issuer, Grant... grants) {
         return new FederatedAccounts(
-                new Provider(issuer, "chancery", Path.of(""), "", false, "citizen_id", List.of(grants)));
+                new Provider(issuer, "chancery", Path.of(""), "", false, "citizen_id", "", List.of(grants)));
     }
 
     private static Map<String, Object> clerkOf(String... groups) {
