@@ -1,5 +1,8 @@
 package org.chancery.http;
 
+import java.util.Collections;
+import org.springframework.http.HttpHeaders;
+import org.springframework.util.MimeTypeUtils;
 import static org.chancery.console.security.ApiAuthenticationEntryPoint.reject;
 
 import jakarta.servlet.FilterChain;
@@ -37,8 +40,12 @@ final class RequestSyntaxFilter extends OncePerRequestFilter {
             reject(request, response, texts, 415, "json-only");
             return;
         }
-        try {
-            chain.doFilter(request, response);
+        if (request.getServletPath().startsWith("/actuator") && !hasValidAccept(request)) {
+reject(request, response, texts, 400, "malformed");
+return;
+}
+try {
+chain.doFilter(request, response);
         } catch (InvalidParameterException e) {
             reject(request, response, texts, e.getErrorCode(), "malformed");
         }
@@ -52,4 +59,17 @@ final class RequestSyntaxFilter extends OncePerRequestFilter {
             return false;
         }
     }
+
+
+/** The actuator parses this header itself, and fails on elements that other endpoints ignore. */
+private static boolean hasValidAccept(HttpServletRequest request) {
+try {
+for (String header : Collections.list(request.getHeaders(HttpHeaders.ACCEPT))) {
+MimeTypeUtils.tokenize(header).forEach(MimeTypeUtils::parseMimeType);
+}
+return true;
+} catch (IllegalArgumentException e) {
+return false;
+}
+}
 }

@@ -208,7 +208,8 @@ class HostileRequestsIT {
         openPage();
         assertThat(post(request("?v-r=heartbeat&v-uiId=x"), JSON, "").statusCode())
                 .isEqualTo(400);
-        assertThat(send(request("actuator/health/x").header("Content-Type", "*/*"))
+        assertThat(send(request("actuator/health/x").header("Accept", ",")).statusCode()).isEqualTo(400);
+assertThat(send(request("actuator/health/x").header("Content-Type", "*/*"))
                         .statusCode())
                 .isEqualTo(415);
         assertThat(post(as("admin2", "engine-rest/task"), JSON, "{\"sorting\":[null]}")
