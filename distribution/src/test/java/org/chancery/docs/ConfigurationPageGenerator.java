@@ -24,7 +24,8 @@ final class ConfigurationPageGenerator {
     private static final String INTRODUCTION = """
             # Configuration
 
-            Settings are environment variables. Use upper case, replace dots with underscores and remove hyphens: \
+            Settings are lines in `node.properties` in the data directory, or environment variables. \
+            For a variable, use upper case, replace dots with underscores and remove hyphens: \
             `chancery.operator-token` becomes `CHANCERY_OPERATORTOKEN`.
 
             Use the same settings for every command that opens the data directory. Keep them identical across a \

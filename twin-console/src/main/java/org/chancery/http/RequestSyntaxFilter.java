@@ -35,7 +35,9 @@ final class RequestSyntaxFilter extends OncePerRequestFilter {
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         String type = Objects.toString(request.getContentType(), "").strip().toLowerCase(Locale.ROOT);
-        if (!isConcrete(type)
+        // browsers send Vaadin's heartbeat with this type
+boolean heartbeat = type.equals("null") && request.getServletPath().equals("/") && request.getContentLengthLong() == 0;
+if (!heartbeat && !isConcrete(type)
                 || type.startsWith("multipart/") && !request.getServletPath().equals("/engine-rest")) {
             reject(request, response, texts, 415, "json-only");
             return;

@@ -404,11 +404,10 @@ assertThat(send(request("actuator/health/x").header("Content-Type", "*/*"))
                 """.formatted(page.key(), message, message, query));
     }
 
-    private boolean isOpen(OpenPage page) throws Exception {
+    /** Sends a heartbeat with the content type that browsers give it. */
+private boolean isOpen(OpenPage page) throws Exception {
         cookies.getCookieStore().removeAll();
-        return post(request("?v-r=heartbeat&v-uiId=" + page.id()).header("Cookie", page.session()), JSON, "")
-                        .statusCode()
-                == 200;
+        return post(request("?v-r=heartbeat&v-uiId=" + page.id()).header("Cookie", page.session()), "null", "").statusCode() == 200;
     }
 
     private static String newAddress() {
