@@ -141,9 +141,10 @@ public record ChanceryProperties(
      */
     public record Keystore(
             @DefaultValue("") Path secretFile,
-            @DefaultValue("") String secret, @DefaultValue KeystoreToken token) {
+            @DefaultValue("") String secret,
+            @DefaultValue KeystoreToken token) {
 
-public Keystore {
+        public Keystore {
             secretFile = secretFile == null ? Path.of("") : secretFile; // an empty string binds to null
         }
 
@@ -154,8 +155,10 @@ public Keystore {
          */
         public void unlock(Path data, boolean required) {
             if (!token.library().toString().isEmpty()) {
-KeystoreSecret.derive(new SigningConfig.Token(token.library(), token.slot(), token.key(), token.pinFile())).applyTo(data);
-} else if (!secretFile.toString().isEmpty()) {
+                KeystoreSecret.derive(
+                                new SigningConfig.Token(token.library(), token.slot(), token.key(), token.pinFile()))
+                        .applyTo(data);
+            } else if (!secretFile.toString().isEmpty()) {
                 KeystoreSecret.read(secretFile, data).applyTo(data);
             } else if (!secret.isEmpty()) {
                 KeystoreSecret.of(secret).applyTo(data);
@@ -173,22 +176,25 @@ KeystoreSecret.derive(new SigningConfig.Token(token.library(), token.slot(), tok
         }
     }
 
-/**
- * A PKCS#11 token that provides the keystore secret. It is needed only at startup.
- *
- * @param library the vendor's PKCS#11 library; if set, the token replaces the secret and its file
- * @param slot the slot number
- * @param key label of an AES-256 key
- * @param pinFile owner-only file whose first line is the user PIN
- */
-public record KeystoreToken(@DefaultValue("") Path library, @DefaultValue("0") long slot, @DefaultValue("keystore") String key, @DefaultValue("") Path pinFile) {
+    /**
+     * A PKCS#11 token that provides the keystore secret. It is needed only at startup.
+     *
+     * @param library the vendor's PKCS#11 library; if set, the token replaces the secret and its file
+     * @param slot the slot number
+     * @param key label of an AES-256 key
+     * @param pinFile owner-only file whose first line is the user PIN
+     */
+    public record KeystoreToken(
+            @DefaultValue("") Path library,
+            @DefaultValue("0") long slot,
+            @DefaultValue("keystore") String key,
+            @DefaultValue("") Path pinFile) {
 
-public KeystoreToken {
-library = library == null ? Path.of("") : library; // an empty string binds to null
-pinFile = pinFile == null ? Path.of("") : pinFile;
-}
-}
-
+        public KeystoreToken {
+            library = library == null ? Path.of("") : library; // an empty string binds to null
+            pinFile = pinFile == null ? Path.of("") : pinFile;
+        }
+    }
 
     /**
      * The encryption of backups.

@@ -71,6 +71,7 @@ class LedgerArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "java..",
+                    "javax.crypto..",
                     "javax.security..",
                     "org.bouncycastle..",
                     "org.chancery.ledger.log..",

@@ -208,8 +208,9 @@ class HostileRequestsIT {
         openPage();
         assertThat(post(request("?v-r=heartbeat&v-uiId=x"), JSON, "").statusCode())
                 .isEqualTo(400);
-        assertThat(send(request("actuator/health/x").header("Accept", ",")).statusCode()).isEqualTo(400);
-assertThat(send(request("actuator/health/x").header("Content-Type", "*/*"))
+        assertThat(send(request("actuator/health/x").header("Accept", ",")).statusCode())
+                .isEqualTo(400);
+        assertThat(send(request("actuator/health/x").header("Content-Type", "*/*"))
                         .statusCode())
                 .isEqualTo(415);
         assertThat(post(as("admin2", "engine-rest/task"), JSON, "{\"sorting\":[null]}")
@@ -405,9 +406,11 @@ assertThat(send(request("actuator/health/x").header("Content-Type", "*/*"))
     }
 
     /** Sends a heartbeat with the content type that browsers give it. */
-private boolean isOpen(OpenPage page) throws Exception {
+    private boolean isOpen(OpenPage page) throws Exception {
         cookies.getCookieStore().removeAll();
-        return post(request("?v-r=heartbeat&v-uiId=" + page.id()).header("Cookie", page.session()), "null", "").statusCode() == 200;
+        return post(request("?v-r=heartbeat&v-uiId=" + page.id()).header("Cookie", page.session()), "null", "")
+                        .statusCode()
+                == 200;
     }
 
     private static String newAddress() {

@@ -303,7 +303,8 @@ class MaliciousLeaderIT {
         console.awaitCheckpoint();
         CommandRun witness = CommandRun.of(
                 "witness",
-                "--demo", "--org",
+                "--demo",
+                "--org",
                 "court.example/witness",
                 "--log",
                 console.address(),

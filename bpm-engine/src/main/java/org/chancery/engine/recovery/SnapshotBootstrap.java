@@ -1,7 +1,7 @@
 package org.chancery.engine.recovery;
 
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -54,8 +54,8 @@ public final class SnapshotBootstrap {
     private final StateSnapshotDirectory snapshots;
     private final long snapshotInterval;
 
-/** Exists while a snapshot is read. If a snapshot exhausts the heap and the JVM exits, the next start avoids it. */
-private final Path readingMarker;
+    /** Exists while a snapshot is read. If a snapshot exhausts the heap and the JVM exits, the next start avoids it. */
+    private final Path readingMarker;
 
     private final long ledgerDeadline = System.nanoTime() + LEDGER_TIMEOUT_NANOS;
     /** Sizes at which a peer's snapshot contradicted the ledger. No other snapshot of that size is trusted. */
@@ -72,7 +72,7 @@ private final Path readingMarker;
         this.file = LedgerStateStore.fileIn(stateDirectory);
         this.snapshots = StateSnapshotDirectory.in(stateDirectory);
         this.snapshotInterval = snapshotInterval;
-this.readingMarker = stateDirectory.resolve("reading-snapshot");
+        this.readingMarker = stateDirectory.resolve("reading-snapshot");
     }
 
     /**
@@ -109,10 +109,10 @@ this.readingMarker = stateDirectory.resolve("reading-snapshot");
         new LedgerIdentityCheck(ledger, database, gate.appliedLeaves()).verify();
         try (LedgerStateStore state = LedgerStateStore.open(ledger, gate.schema(), database, Optional.of(file))) {
             if (Files.deleteIfExists(readingMarker)) {
-LOG.warn("The last start ended while it read a snapshot; the ledger is replayed instead");
-} else {
-restoreFromSnapshots(state, transfer);
-}
+                LOG.warn("The last start ended while it read a snapshot; the ledger is replayed instead");
+            } else {
+                restoreFromSnapshots(state, transfer);
+            }
             if (isWorthLoading(applied, state.size())) {
                 loadDatabase(state);
             }
@@ -233,8 +233,8 @@ restoreFromSnapshots(state, transfer);
     private void installSnapshot(
             LedgerStateStore state, long size, RecordedStateHashFinder.RecordedHash recorded, String from) {
         try {
-Files.writeString(readingMarker, from);
-state.installSnapshot(
+            Files.writeString(readingMarker, from);
+            state.installSnapshot(
                     size,
                     recorded.total(),
                     (schema, sink) -> StateSnapshotCodec.read(
@@ -257,10 +257,12 @@ state.installSnapshot(
             LOG.error(
                     "The snapshot of {} after {} entries is not used: {}. Nothing is lost; another one is tried, or the"
                             + " ledger is replayed",
-                    from, size, e.getMessage());
-} finally {
-readingMarker.toFile().delete();
-}
+                    from,
+                    size,
+                    e.getMessage());
+        } finally {
+            readingMarker.toFile().delete();
+        }
     }
 
     private void deleteSnapshot(long size) {

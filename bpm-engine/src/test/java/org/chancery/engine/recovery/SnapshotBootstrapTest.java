@@ -214,16 +214,15 @@ class SnapshotBootstrapTest {
         });
     }
 
-@Test
-void snapshotsAreSkippedOnceIfTheProcessDiedWhileReadingOne() throws Exception {
-StateHash hash = writeSnapshot();
-recordStateHash(hash.size(), hash.total());
-Path marker = Files.createFile(directory.resolve("reading-snapshot"));
-assertThat(bootstrap(directory)).isZero();
-assertThat(bootstrap(directory)).isEqualTo(hash.size());
-assertThat(marker).doesNotExist();
-}
-
+    @Test
+    void snapshotsAreSkippedOnceIfTheProcessDiedWhileReadingOne() throws Exception {
+        StateHash hash = writeSnapshot();
+        recordStateHash(hash.size(), hash.total());
+        Path marker = Files.createFile(directory.resolve("reading-snapshot"));
+        assertThat(bootstrap(directory)).isZero();
+        assertThat(bootstrap(directory)).isEqualTo(hash.size());
+        assertThat(marker).doesNotExist();
+    }
 
     @Test
     void snapshotWhoseHashIsInTheLedgerFillsIt() throws Exception {

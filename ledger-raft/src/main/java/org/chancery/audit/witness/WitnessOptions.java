@@ -49,10 +49,12 @@ final class WitnessOptions {
             description = "The keystore secret, outside `DIR`. Default: `CHANCERY_KEYSTORE_SECRETFILE`.")
     Optional<Path> secretFile = Optional.empty();
 
-    @Option(names = "--demo", description = "Run without a keystore secret. Anyone who can read `DIR` can then sign as this witness.")
-boolean demo;
+    @Option(
+            names = "--demo",
+            description = "Run without a keystore secret. Anyone who can read `DIR` can then sign as this witness.")
+    boolean demo;
 
-@Option(names = "--key", paramLabel = "VKEY", description = "The log's verifier key.")
+    @Option(names = "--key", paramLabel = "VKEY", description = "The log's verifier key.")
     Optional<String> key = Optional.empty();
 
     @Option(names = "--key-file", paramLabel = "FILE", description = "The log's keys. Default: `DIR/logs.vkey`.")
@@ -78,7 +80,9 @@ boolean demo;
         }
         long ledgers = logs.stream().map(RemoteLogMonitor::shard).distinct().count();
         require(ledgers == logs.size(), "--log accepts one main log and each shard once");
-require(secretFile.isPresent() || demo, "Specify --secret-file to protect the witness's keys, or --demo for a trial");
+        require(
+                secretFile.isPresent() || demo,
+                "Specify --secret-file to protect the witness's keys, or --demo for a trial");
     }
 
     private void require(boolean condition, String message) {

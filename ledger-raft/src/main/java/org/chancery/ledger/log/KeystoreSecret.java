@@ -1,24 +1,23 @@
 package org.chancery.ledger.log;
 
-import java.security.GeneralSecurityException;
-import java.security.ProviderException;
-import java.util.Arrays;
-import java.security.KeyStore;
-import org.chancery.ledger.SigningConfig;
-import javax.crypto.Cipher;
-import javax.crypto.SecretKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.ProviderException;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import javax.crypto.Cipher;
+import javax.crypto.SecretKey;
 import org.bouncycastle.crypto.InvalidCipherTextException;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.engines.AESWrapPadEngine;
@@ -27,6 +26,7 @@ import org.bouncycastle.crypto.params.HKDFParameters;
 import org.bouncycastle.crypto.params.KeyParameter;
 import org.chancery.ledger.FileErrorMessages;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.SigningConfig;
 
 /**
  * The secret that unlocks a node's keystores. Each PKCS#12 file has a random password in {@code <file>.password}. In a
@@ -85,26 +85,26 @@ public final class KeystoreSecret {
         }
     }
 
-/**
- * Derives the secret from an AES key that never leaves a PKCS#11 token, by encrypting two fixed blocks. This is the
- * derivation of {@code CKM_AES_ECB_ENCRYPT_DATA}, which the JDK does not offer.
- *
- * @throws LedgerException.Unavailable if the token is unavailable, rejects the PIN or has no such key
- */
-public static KeystoreSecret derive(SigningConfig.Token token) {
-try {
-KeyStore store = Pkcs11SigningKey.logIn(token);
-if (!(store.getKey(token.key(), null) instanceof SecretKey tokenKey)) {
-throw unusable("the token has no AES key named '" + token.key() + "'", null);
-}
-Cipher aes = Cipher.getInstance("AES/ECB/NoPadding", store.getProvider());
-aes.init(Cipher.ENCRYPT_MODE, tokenKey);
-return of(Base64.getEncoder().encodeToString(aes.doFinal(Arrays.copyOf(HKDF_INFO, KEY_BYTES))));
-} catch (IOException | GeneralSecurityException | ProviderException e) {
-throw unusable("the token in slot " + token.slot() + " failed (" + Pkcs11SigningKey.rootCauseMessage(e) + ")", e);
-}
-}
-
+    /**
+     * Derives the secret from an AES key that never leaves a PKCS#11 token, by encrypting two fixed blocks. This is the
+     * derivation of {@code CKM_AES_ECB_ENCRYPT_DATA}, which the JDK does not offer.
+     *
+     * @throws LedgerException.Unavailable if the token is unavailable, rejects the PIN or has no such key
+     */
+    public static KeystoreSecret derive(SigningConfig.Token token) {
+        try {
+            KeyStore store = Pkcs11SigningKey.logIn(token);
+            if (!(store.getKey(token.key(), null) instanceof SecretKey tokenKey)) {
+                throw unusable("the token has no AES key named '" + token.key() + "'", null);
+            }
+            Cipher aes = Cipher.getInstance("AES/ECB/NoPadding", store.getProvider());
+            aes.init(Cipher.ENCRYPT_MODE, tokenKey);
+            return of(Base64.getEncoder().encodeToString(aes.doFinal(Arrays.copyOf(HKDF_INFO, KEY_BYTES))));
+        } catch (IOException | GeneralSecurityException | ProviderException e) {
+            throw unusable(
+                    "the token in slot " + token.slot() + " failed (" + Pkcs11SigningKey.rootCauseMessage(e) + ")", e);
+        }
+    }
 
     /**
      * Writes a new secret to an owner-only file.

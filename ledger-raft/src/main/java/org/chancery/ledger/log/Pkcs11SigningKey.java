@@ -100,31 +100,31 @@ public final class Pkcs11SigningKey implements NoteSigner {
     }
 
     private static Session load(SigningConfig.Token config) throws IOException, GeneralSecurityException {
-KeyStore store = logIn(config);
-Certificate certificate = store.getCertificate(config.key());
-            if (certificate == null || !(store.getKey(config.key(), null) instanceof PrivateKey key)) {
-                throw new IOException("it has no key with a certificate named '" + config.key() + "'");
-            }
-            byte[] publicKey = KeyAlgorithmProvider.P256.encodePublicKey(certificate.getPublicKey());
-            if (!SignatureAlgorithm.P256.isKey(publicKey)) {
-                throw new IOException("its key '" + config.key() + "' is not a P-256 key");
-            }
-            return new Session(store.getProvider(), key, publicKey);
-}
+        KeyStore store = logIn(config);
+        Certificate certificate = store.getCertificate(config.key());
+        if (certificate == null || !(store.getKey(config.key(), null) instanceof PrivateKey key)) {
+            throw new IOException("it has no key with a certificate named '" + config.key() + "'");
+        }
+        byte[] publicKey = KeyAlgorithmProvider.P256.encodePublicKey(certificate.getPublicKey());
+        if (!SignatureAlgorithm.P256.isKey(publicKey)) {
+            throw new IOException("its key '" + config.key() + "' is not a P-256 key");
+        }
+        return new Session(store.getProvider(), key, publicKey);
+    }
 
-/** Opens the token's keystore with the user PIN. */
-static KeyStore logIn(SigningConfig.Token config) throws IOException, GeneralSecurityException {
-if (!Files.isReadable(config.library())) {
-throw new IOException("there is no library " + config.library());
-}
-char[] pin = readPin(config);
-try {
-Provider provider = Security.getProvider("SunPKCS11")
-.configure("--name=chancery-" + config.slot() + "\nlibrary=" + config.library() + "\nslot="
-+ config.slot() + "\n");
-KeyStore store = KeyStore.getInstance("PKCS11", provider);
-store.load(null, pin);
-return store;
+    /** Opens the token's keystore with the user PIN. */
+    static KeyStore logIn(SigningConfig.Token config) throws IOException, GeneralSecurityException {
+        if (!Files.isReadable(config.library())) {
+            throw new IOException("there is no library " + config.library());
+        }
+        char[] pin = readPin(config);
+        try {
+            Provider provider = Security.getProvider("SunPKCS11")
+                    .configure("--name=chancery-" + config.slot() + "\nlibrary=" + config.library() + "\nslot="
+                            + config.slot() + "\n");
+            KeyStore store = KeyStore.getInstance("PKCS11", provider);
+            store.load(null, pin);
+            return store;
         } finally {
             Arrays.fill(pin, '\0');
         }

@@ -96,7 +96,16 @@ class WitnessProcessIT {
         String key = log.key.verifierKey().text();
         String data = temp.resolve("once").toString();
         List<String> pollOnce = List.of(
-                "--demo", "--org", "w.example", "--log", log.address().toString(), "--data", data, "--key", key, "--once");
+                "--demo",
+                "--org",
+                "w.example",
+                "--log",
+                log.address().toString(),
+                "--data",
+                data,
+                "--key",
+                key,
+                "--once");
         assertThat(run(pollOnce).output).contains("at 300 entries");
         assertThat(run(pollOnce).code).isZero();
         log.publish(log.sign(new TreeHead(300, new Hash(new byte[32]))));
@@ -111,7 +120,16 @@ class WitnessProcessIT {
         String key = log.key.verifierKey().text();
         String data = temp.resolve("once").toString();
         List<String> pollOnce = List.of(
-                "--demo", "--org", "w.example", "--log", log.address().toString(), "--data", data, "--key", key, "--once");
+                "--demo",
+                "--org",
+                "w.example",
+                "--log",
+                log.address().toString(),
+                "--data",
+                data,
+                "--key",
+                key,
+                "--once");
         try (Witness peer = Witness.open(
                         temp.resolve("peer"), "p.example", List.of(log.key.verifierKey()), Clock.systemUTC());
                 WitnessServer server = WitnessServer.start(peer, new InetSocketAddress("127.0.0.1", 0))) {
@@ -181,7 +199,8 @@ class WitnessProcessIT {
                 List.of("--demo", "--org", "w", "--log", log0, "--data", data, "--key", "x"),
                 List.of("--demo", "--org", "w", "--log", log0, "--data", data, "--key-file", "missing"),
                 List.of(
-                        "--demo", "--org",
+                        "--demo",
+                        "--org",
                         "a b",
                         "--log",
                         log0,
@@ -191,8 +210,17 @@ class WitnessProcessIT {
                         log.key.verifierKey().text()),
                 List.of("--demo", "--org", "w", "--log", log0, "--interval", "0"),
                 List.of("--demo", "--org", "w", "--what", "x"),
-                List.of("--org", "w", "--log", log0, "--data", data, "--once", "--key", log.key.verifierKey().text()),
-List.of("--org"))) {
+                List.of(
+                        "--org",
+                        "w",
+                        "--log",
+                        log0,
+                        "--data",
+                        data,
+                        "--once",
+                        "--key",
+                        log.key.verifierKey().text()),
+                List.of("--org"))) {
             Outcome outcome = run(arguments);
             assertThat(outcome.code).as(arguments.toString()).isEqualTo(2);
             assertThat(outcome.output).isNotBlank();
@@ -256,7 +284,8 @@ List.of("--org"))) {
                         "-cp",
                         System.getProperty("java.class.path"),
                         WitnessMain.class.getName(),
-                        "--demo", "--org",
+                        "--demo",
+                        "--org",
                         "court.example/witness",
                         "--log",
                         log.address().toString(),

@@ -1,6 +1,5 @@
 package org.chancery.ledger.log;
 
-import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.security.auth.login.LoginException;
@@ -84,20 +84,19 @@ class Pkcs11SigningKeyIT {
         assertThat(store.getKey("log", null).toString()).contains(", sensitive, unextractable");
     }
 
-@Test
-void onlyTheSameTokenKeyUnlocksAKeystore(@TempDir Path data) throws IOException, InterruptedException {
-keytool("keystore", "-genseckey -keyalg AES -keysize 256");
-keytool("another", "-genseckey -keyalg AES -keysize 256");
-Function<String, byte[]> open = label -> {
-KeystoreSecret.derive(tokenConfig(label, pinFile)).applyTo(data);
-return FileSigningKey.open(data.resolve("log.p12"), "log", ORIGIN).publicKey();
-};
-byte[] created = open.apply("keystore");
-assertThatThrownBy(() -> open.apply("another")).hasMessageContaining("does not unlock");
-assertThatThrownBy(() -> open.apply("log")).hasMessageContaining("no AES key named 'log'");
-assertThat(open.apply("keystore")).isEqualTo(created);
-}
-
+    @Test
+    void onlyTheSameTokenKeyUnlocksAKeystore(@TempDir Path data) throws IOException, InterruptedException {
+        keytool("keystore", "-genseckey -keyalg AES -keysize 256");
+        keytool("another", "-genseckey -keyalg AES -keysize 256");
+        Function<String, byte[]> open = label -> {
+            KeystoreSecret.derive(tokenConfig(label, pinFile)).applyTo(data);
+            return FileSigningKey.open(data.resolve("log.p12"), "log", ORIGIN).publicKey();
+        };
+        byte[] created = open.apply("keystore");
+        assertThatThrownBy(() -> open.apply("another")).hasMessageContaining("does not unlock");
+        assertThatThrownBy(() -> open.apply("log")).hasMessageContaining("no AES key named 'log'");
+        assertThat(open.apply("keystore")).isEqualTo(created);
+    }
 
     @Test
     void itSignsCheckpoints() throws MalformedTextException {
@@ -291,21 +290,22 @@ assertThat(open.apply("keystore")).isEqualTo(created);
 
     /** Generates a key with the JDK's keytool, as an operator would. */
     private static void generateKey(String alias) throws IOException, InterruptedException {
-keytool(alias, "-genkeypair -keyalg EC -groupname secp256r1 -validity 36500 -dname CN=" + alias);
-}
+        keytool(alias, "-genkeypair -keyalg EC -groupname secp256r1 -validity 36500 -dname CN=" + alias);
+    }
 
-private static void keytool(String alias, String options) throws IOException, InterruptedException {
-String nonExportable = "attributes(generate,%s,*) = {\nCKA_SENSITIVE = true\nCKA_EXTRACTABLE = false\n}\n";
-Path settings = Files.writeString(
-directory.resolve(alias + ".cfg"),
-"name = chancery\nlibrary = " + Tool.SOFTHSM.path() + "\nslot = " + slot + "\n"
-+ nonExportable.formatted("CKO_PRIVATE_KEY") + nonExportable.formatted("CKO_SECRET_KEY"));
-List<String> command = new ArrayList<>();
-command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-command.addAll(List.of((options + " -keystore NONE -storetype PKCS11 -addprovider SunPKCS11").split(" ")));
-command.addAll(List.of("-providerArg", settings.toString(), "-storepass:file", pinFile.toString(), "-alias", alias));
-run(command.toArray(String[]::new));
-}
+    private static void keytool(String alias, String options) throws IOException, InterruptedException {
+        String nonExportable = "attributes(generate,%s,*) = {\nCKA_SENSITIVE = true\nCKA_EXTRACTABLE = false\n}\n";
+        Path settings = Files.writeString(
+                directory.resolve(alias + ".cfg"),
+                "name = chancery\nlibrary = " + Tool.SOFTHSM.path() + "\nslot = " + slot + "\n"
+                        + nonExportable.formatted("CKO_PRIVATE_KEY") + nonExportable.formatted("CKO_SECRET_KEY"));
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        command.addAll(List.of((options + " -keystore NONE -storetype PKCS11 -addprovider SunPKCS11").split(" ")));
+        command.addAll(
+                List.of("-providerArg", settings.toString(), "-storepass:file", pinFile.toString(), "-alias", alias));
+        run(command.toArray(String[]::new));
+    }
 
     private static String run(String... command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(new ArrayList<>(List.of(command)))

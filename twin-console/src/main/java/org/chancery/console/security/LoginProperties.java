@@ -62,7 +62,8 @@ public record LoginProperties(
             @DefaultValue("") Path clientSecretFile,
             @DefaultValue("") String name,
             @DefaultValue("false") boolean singleSignOn,
-            @DefaultValue("") String identifierClaim, @DefaultValue("") String secondFactorAcr,
+            @DefaultValue("") String identifierClaim,
+            @DefaultValue("") String secondFactorAcr,
             @DefaultValue List<Grant> grants) {
 
         public Provider {

@@ -50,7 +50,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         PASSKEYS_AWAY,
         PROVIDER_AWAY,
         PROVIDER_REFUSED,
-PROVIDER_SINGLE_FACTOR,
+        PROVIDER_SINGLE_FACTOR,
         NOT_LINKED,
         PROVIDER_NOT_TOLD,
         NO_GRANT

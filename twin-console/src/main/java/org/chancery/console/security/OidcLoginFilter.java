@@ -1,8 +1,5 @@
 package org.chancery.console.security;
 
-import org.chancery.engine.Actor;
-import java.util.Set;
-import java.util.Collections;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -11,11 +8,14 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.engine.Actor;
 import org.chancery.engine.LoginService.AuthMethod;
 import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.UserAccount;
@@ -58,14 +58,15 @@ final class OidcLoginFilter extends OncePerRequestFilter {
     private final LoginAuditBuffer journal;
     private final Clock clock;
     private final boolean singleSignOn;
-private final String secondFactorAcr;
-private final Set<Actor.Role> secondFactorRoles;
+    private final String secondFactorAcr;
+    private final Set<Actor.Role> secondFactorRoles;
 
     /** Prevents an unresponsive provider from blocking all 200 container threads. */
     private final Semaphore permits = new Semaphore(32);
 
     OidcLoginFilter(
-            LoginProperties.Provider settings, Set<Actor.Role> secondFactorRoles,
+            LoginProperties.Provider settings,
+            Set<Actor.Role> secondFactorRoles,
             FederatedIdentityResolver identities,
             LoginTicketFilter ticketFilter,
             LoginAuditBuffer journal,
@@ -77,18 +78,18 @@ private final Set<Actor.Role> secondFactorRoles;
         this.journal = journal;
         this.clock = clock;
         this.singleSignOn = settings.singleSignOn();
-this.secondFactorAcr = settings.secondFactorAcr();
-this.secondFactorRoles = secondFactorRoles;
+        this.secondFactorAcr = settings.secondFactorAcr();
+        this.secondFactorRoles = secondFactorRoles;
         this.requestResolver =
                 new DefaultOAuth2AuthorizationRequestResolver(name -> provider.registration(), LOGIN_PATH);
         requestResolver.setAuthorizationRequestCustomizer(authRequest -> {
-if (!singleSignOn) {
-forceReauthentication(authRequest);
-}
-if (!secondFactorAcr.isEmpty()) {
-authRequest.additionalParameters(Map.of("acr_values", secondFactorAcr));
-}
-});
+            if (!singleSignOn) {
+                forceReauthentication(authRequest);
+            }
+            if (!secondFactorAcr.isEmpty()) {
+                authRequest.additionalParameters(Map.of("acr_values", secondFactorAcr));
+            }
+        });
     }
 
     /** Returns the logout handler for the same provider. */
@@ -166,19 +167,21 @@ authRequest.additionalParameters(Map.of("acr_values", secondFactorAcr));
         journal.recordFailure(AuthMethod.PROVIDER, Outcome.REFUSED, person, ClientNetwork.of(request));
         LoginView.redirectWithError(
                 authenticated
-                        .map(user -> account.isPresent() ? LoginView.LoginError.PROVIDER_SINGLE_FACTOR : identities.rejectionReason(user.getSubject(), user.getClaims()))
+                        .map(user -> account.isPresent()
+                                ? LoginView.LoginError.PROVIDER_SINGLE_FACTOR
+                                : identities.rejectionReason(user.getSubject(), user.getClaims()))
                         .orElse(LoginView.LoginError.PROVIDER_REFUSED),
                 request,
                 response);
     }
 
-/** The ID token confirms a second factor by its {@code acr} (Core §2) or {@code amr} claim (RFC 8176 §2). */
-private boolean meetsSecondFactorRule(UserAccount account, OidcUser user) {
-return Collections.disjoint(account.access().roles(), secondFactorRoles)
-|| !secondFactorAcr.isEmpty() && secondFactorAcr.equals(user.getAuthenticationContextClass())
-|| user.getAuthenticationMethods() != null && user.getAuthenticationMethods().contains("mfa");
-}
-
+    /** The ID token confirms a second factor by its {@code acr} (Core §2) or {@code amr} claim (RFC 8176 §2). */
+    private boolean meetsSecondFactorRule(UserAccount account, OidcUser user) {
+        return Collections.disjoint(account.access().roles(), secondFactorRoles)
+                || !secondFactorAcr.isEmpty() && secondFactorAcr.equals(user.getAuthenticationContextClass())
+                || user.getAuthenticationMethods() != null
+                        && user.getAuthenticationMethods().contains("mfa");
+    }
 
     /** Returns empty unless this browser started the flow, has not completed it before, and has a valid code. */
     private Optional<OidcUser> authenticate(HttpServletRequest request, HttpServletResponse response) {

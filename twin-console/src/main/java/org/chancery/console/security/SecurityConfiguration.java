@@ -186,7 +186,8 @@ public class SecurityConfiguration {
                 new LoginTicketFilter(tickets, sessionRegistry, auditBuffer, () -> engine.catchUp(CATCH_UP_TIMEOUT));
         Optional<OidcLoginFilter> provider = Optional.of(settings.provider())
                 .filter(LoginProperties.Provider::isConfigured)
-                .map(set -> new OidcLoginFilter(set, settings.secondFactorRoles(), tickets.identities(), ticketFilter, auditBuffer, clock));
+                .map(set -> new OidcLoginFilter(
+                        set, settings.secondFactorRoles(), tickets.identities(), ticketFilter, auditBuffer, clock));
         SecondFactorLoginFilter secondStep = new SecondFactorLoginFilter(secondFactor, ticketFilter);
         http.authenticationManager(secondStep.guard(new ProviderManager(passwords)))
                 .addFilterBefore(secondStep, CsrfFilter.class);

@@ -83,7 +83,7 @@ class OidcLoginFilterIT {
             assertThat(logIn(createFilter(issuer, true), address -> address, Duration.ZERO))
                     .isEqualTo("/");
             assertSameIdentityForBothMethods(issuer);
-assertSecondFactorIsRequired(issuer);
+            assertSecondFactorIsRequired(issuer);
         }
     }
 
@@ -101,24 +101,29 @@ assertSecondFactorIsRequired(issuer);
     }
 
     private void assertSecondFactorIsRequired(String issuer) throws Exception {
-Set<Role> clerks = Set.of(Role.CLERK);
-assertThat(logIn(createFilter(issuer, false, clerks, ""), address -> address, Duration.ZERO)).endsWith("PROVIDER_SINGLE_FACTOR");
-OidcLoginFilter filter = createFilter(issuer, false, clerks, "two-factors");
-assertThat(logIn(filter, address -> address.replace("two-factors", "password"), Duration.ZERO)).endsWith("PROVIDER_SINGLE_FACTOR");
-assertThat(logIn(filter, address -> address, Duration.ZERO)).isEqualTo("/");
-}
+        Set<Role> clerks = Set.of(Role.CLERK);
+        assertThat(logIn(createFilter(issuer, false, clerks, ""), address -> address, Duration.ZERO))
+                .endsWith("PROVIDER_SINGLE_FACTOR");
+        OidcLoginFilter filter = createFilter(issuer, false, clerks, "two-factors");
+        assertThat(logIn(filter, address -> address.replace("two-factors", "password"), Duration.ZERO))
+                .endsWith("PROVIDER_SINGLE_FACTOR");
+        assertThat(logIn(filter, address -> address, Duration.ZERO)).isEqualTo("/");
+    }
 
-private OidcLoginFilter createFilter(String issuer, boolean singleSignOn) throws Exception {
-return createFilter(issuer, singleSignOn, Set.of(), "");
-}
+    private OidcLoginFilter createFilter(String issuer, boolean singleSignOn) throws Exception {
+        return createFilter(issuer, singleSignOn, Set.of(), "");
+    }
 
-private OidcLoginFilter createFilter(String issuer, boolean singleSignOn, Set<Role> secondFactorRoles, String acr) throws Exception {
+    private OidcLoginFilter createFilter(String issuer, boolean singleSignOn, Set<Role> secondFactorRoles, String acr)
+            throws Exception {
         LoginProperties.Provider settings = new LoginProperties.Provider(
                 issuer,
                 "chancery",
                 Files.writeString(directory.resolve("secret"), "only for this test"),
                 "",
-                singleSignOn, "", acr,
+                singleSignOn,
+                "",
+                acr,
                 List.of(new LoginProperties.Grant("realm:clerk", Set.of(Role.CLERK), "amr", Set.of("amr"))));
         PeerBroadcaster none = new PeerBroadcaster(Optional.empty(), List::of);
         Duration idle = Duration.ofMinutes(30);
